@@ -117,35 +117,35 @@
 
 # Items that are checked automatically from the repository.
 - id: says-when-it-is-ready
-  says: It reports when it's ready, so a broken instance gets no traffic.
+  description: It reports when it's ready, so a broken instance gets no traffic.
   evidence: A readiness probe in its manifest, or a health check in Compose.
   shownBy: probe
   loses: service
   do: Add a readiness probe.
   ask: If one instance breaks, what stops traffic from reaching it?
 - id: memory-is-limited
-  says: It has a memory limit, so a leak can't take down other services.
+  description: It has a memory limit, so a leak can't take down other services.
   evidence: A memory limit for each container.
   shownBy: limit
   loses: service
   do: Set a memory limit for each container.
   ask: Could a leak in this service take others down?
 - id: one-copy-can-go
-  says: It runs at least two replicas, so a server can be replaced without downtime.
+  description: It runs at least two replicas, so a server can be replaced without downtime.
   evidence: The replica count, or the autoscaler's minimum.
   shownBy: copies
   loses: service
   do: Run at least two replicas.
   ask: What do customers notice when one server is replaced?
 - id: changes-are-tested
-  says: Its tests run on every change.
+  description: Its tests run on every change.
   evidence: The pipeline's test step.
   shownBy: tests
   loses: time
   do: Run its tests in the pipeline.
   ask: What stops a change that breaks it?
 - id: has-a-runbook
-  says: Its alerts link to a runbook.
+  description: Its alerts link to a runbook.
   evidence: The link in an alert, or the runbook in the repository.
   shownBy: runbook
   loses: time

@@ -2,7 +2,7 @@
 # their guide's output. Each chapter links to the tools that list it, and unlisted chapters link to the first tool.
 - title: Readiness review
   url: /readiness-review/
-  says: A launch checklist for your team
+  description: A launch checklist for your team
   chapters:
     - operate/ducks-in-a-row
     - change/schema-api-change
@@ -12,12 +12,12 @@
   url: /docs/guides/rehearse/
   command: fieldbook rehearse
   outputLines: 10
-  says: Get paged for real servers in a Linux sandbox, fix them by hand or with your runbook, and have your recovery graded
+  description: Get paged for real servers in a Linux sandbox, fix them by hand or with your runbook, and have your recovery graded
   chapters: [operate/on-call-incidents]
 - title: Find races and lost writes
   url: /docs/guides/probe/
   command: fieldbook probe
-  says: Send a few sample requests to your service with faults and overlaps, and see which data ends up wrong
+  description: Send a few sample requests to your service with faults and overlaps, and see which data ends up wrong
   chapters:
     - physics/partial-failure
     - physics/transactions-and-sagas
@@ -26,7 +26,7 @@
     - robust/testing
 - title: Playground
   url: /playground/
-  says: Sketch your architecture, break it, and find its weak spots
+  description: Sketch your architecture, break it, and find its weak spots
   chapters:
     - robust/timeouts-retries-idempotency
     - robust/metastable-failure
@@ -37,7 +37,7 @@
     - change/designing-a-service
 - title: History checker
   url: /check/
-  says: Check whether a recorded history is linearizable or serializable
+  description: Check whether a recorded history is linearizable or serializable
   chapters:
     - physics/consistency-models
     - physics/replication
@@ -46,24 +46,24 @@
     - physics/logs-and-queues
 - title: Alert rules
   url: /alerts/
-  says: Prometheus rules for your service
+  description: Prometheus rules for your service
   chapters: [operate/error-budgets, operate/measuring]
 - title: Consistency map
   url: /consistency-map/
-  says: What each model allows, and what your database provides
+  description: What each model allows, and what your database provides
   chapters: [physics/consistency-models, physics/transactions-and-sagas]
 - title: Database test results
   url: /databases/
-  says: Anomalies observed on real databases, and how to test yours
+  description: Anomalies observed on real databases, and how to test yours
   chapters: [physics/transactions-and-sagas, physics/replication, physics/leases-locks-and-fencing]
 - title: Choose a guarantee
   url: /physics/consistency-models/#is-eventual-consistency-good-enough-for-this-data
-  says: What each kind of data needs
+  description: What each kind of data needs
   chapters: [physics/cap-and-pacelc, physics/crdts-and-working-offline]
 - title: Test a Node.js service
   url: /docs/guides/sim/
   command: fieldbook/sim
-  says: Run your service in virtual time, with a fault at every message
+  description: Run your service in virtual time, with a fault at every message
   chapters:
     - physics/transactions-and-sagas
     - physics/durable-execution
@@ -72,7 +72,7 @@
 - title: Inject faults
   url: /docs/guides/faults/
   command: fieldbook faults
-  says: Measure how your HTTP service times out, retries, and recovers
+  description: Measure how your HTTP service times out, retries, and recovers
   chapters:
     - robust/timeouts-retries-idempotency
     - robust/metastable-failure
@@ -81,7 +81,7 @@
 - title: Test your own program
   url: /docs/guides/test/
   command: fieldbook test
-  says: Run your nodes, in any language, under crashes and partitions
+  description: Run your nodes, in any language, under crashes and partitions
   chapters:
     - physics/partial-failure
     - physics/time-and-order
@@ -94,7 +94,7 @@
 - title: Simulate your services
   url: /docs/guides/simulate/
   command: fieldbook simulate
-  says: Model your system as a service graph, then add load and faults
+  description: Model your system as a service graph, then add load and faults
   chapters:
     - robust/timeouts-retries-idempotency
     - robust/metastable-failure
@@ -107,22 +107,22 @@
 - title: Predict more load
   url: /docs/guides/whatif/
   command: fieldbook whatif
-  says: Estimate your headroom from your own metrics
+  description: Estimate your headroom from your own metrics
   chapters: [operate/queues, robust/overload]
 - title: Backtest your alerts
   url: /docs/guides/slo/
   command: fieldbook slo
-  says: Lint your alerts, and replay them against past incidents
+  description: Lint your alerts, and replay them against past incidents
   chapters: [operate/error-budgets, operate/measuring]
 - title: Measure delivery
   url: /docs/guides/delivery/
   command: fieldbook delivery
-  says: Compute DORA metrics from Git and your deploy records
+  description: Compute DORA metrics from Git and your deploy records
   chapters: [operate/delivery, operate/progressive-delivery, change/architecture-teams]
 - title: Check readiness
   url: /docs/guides/ready/
   command: fieldbook ready
-  says: Check your services against the checklists, with evidence that expires
+  description: Check your services against the checklists, with evidence that expires
   chapters:
     - operate/ducks-in-a-row
     - robust/connections
@@ -136,10 +136,10 @@
 - title: Write a drill
   url: /docs/guides/drill/
   command: fieldbook drill
-  says: Turn your last incident into an on-call drill
+  description: Turn your last incident into an on-call drill
   chapters: [operate/on-call-incidents]
 - title: Build your own edition
   url: /docs/guides/edition/
   command: fieldbook edition
-  says: Run the claims with your numbers and add your own pages
+  description: Run the claims with your numbers and add your own pages
   chapters: [cases/this-handbook]

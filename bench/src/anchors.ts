@@ -41,7 +41,7 @@ export const benchmarkAnchors: Bench = async (options, listener) => {
   const rows: Row[] = [
     {
       bench: "anchors",
-      says: `${threads} threads re-anchored`,
+      description: `${threads} threads re-anchored`,
       unit: "s",
       ours: seconds,
       bar: { kind: "max", value: 2 },
@@ -58,18 +58,18 @@ export const benchmarkAnchors: Bench = async (options, listener) => {
     const score = computeScore(
       selected.flatMap((history) => (withText ? measurePublish(history, unchanged) : measureHistory(history, false))),
     );
-    const says = `${kind} rewrite, ${withText ? "old text available" : "quote only"}`;
+    const description = `${kind} rewrite, ${withText ? "old text available" : "quote only"}`;
     const bar = withText ? { bar: { kind: "min", value: 99 } as const } : {};
     rows.push({
       bench: "anchors",
-      says: `${says}: found (of ${score.surviving})`,
+      description: `${description}: found (of ${score.surviving})`,
       unit: "%",
       ours: toPercentSummary(score.correct),
       ...bar,
     });
     rows.push({
       bench: "anchors",
-      says: `${says}: misplaced (of ${score.deleted} deleted)`,
+      description: `${description}: misplaced (of ${score.deleted} deleted)`,
       unit: "%",
       ours: toPercentSummary(score.falseAnchors),
       bar: { kind: "max", value: 7 },
@@ -78,12 +78,17 @@ export const benchmarkAnchors: Bench = async (options, listener) => {
   const freeFormScore = computeScore(
     loadWrittenHistories("held out").flatMap((history) => measurePublish(history, unchanged)),
   );
-  for (const [says, fraction] of [
+  for (const [description, fraction] of [
     [`found (of ${freeFormScore.surviving})`, freeFormScore.correct],
     ["found or suggested to the thread's owner", freeFormScore.foundOrSuggested],
     [`misplaced (of ${freeFormScore.deleted} deleted)`, freeFormScore.falseAnchors],
   ] as const) {
-    rows.push({ bench: "anchors", says: `free-form rewrite: ${says}`, unit: "%", ours: toPercentSummary(fraction) });
+    rows.push({
+      bench: "anchors",
+      description: `free-form rewrite: ${description}`,
+      unit: "%",
+      ours: toPercentSummary(fraction),
+    });
   }
   return rows;
 };

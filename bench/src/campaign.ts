@@ -29,7 +29,7 @@ async function compareCpuLoop(options: BenchOptions): Promise<Row> {
   const { ours, peer, ratio } = await compare(options.repetitions, measureTwoThreads, measureOneThread);
   return {
     bench: "campaign",
-    says: "control: CPU-bound loop, two threads",
+    description: "control: CPU-bound loop, two threads",
     unit: "10^9 counts/s",
     ours,
     peer: { name: "one thread", measured: peer },
@@ -64,7 +64,7 @@ export const benchmarkCampaign: Bench = async (options, listener) => {
     return [
       {
         bench: "campaign",
-        says: `${seeds} runs of ${system} with random faults, two threads`,
+        description: `${seeds} runs of ${system} with random faults, two threads`,
         unit: "runs/s",
         ours,
         peer: { name: "one thread", measured: peer },

@@ -16,8 +16,8 @@ const reportMemory = `data:text/javascript,import { isMainThread } from "node:wo
 export const checkMemory: Bench = async ({ divisor, repetitions }, listener) => {
   const releaseDir = checkOutRelease();
   const count = Math.ceil(1_000_000 / divisor);
-  const says = `the CLI on ${count} list-append transactions, peak RSS`;
-  listener.progress(says);
+  const description = `the CLI on ${count} list-append transactions, peak RSS`;
+  listener.progress(description);
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-bench-"));
   const file = join(dir, "history.edn");
   const measureMegabytes = (checkout: string) => (): number => {
@@ -36,7 +36,9 @@ export const checkMemory: Bench = async ({ divisor, repetitions }, listener) => 
       measureMegabytes(releaseDir),
     );
     const bar = { kind: "max", value: 0.5 } as const;
-    return [{ bench: "check-memory", says, unit: "MB", ours, peer: { name: release, measured: peer }, ratio, bar }];
+    return [
+      { bench: "check-memory", description, unit: "MB", ours, peer: { name: release, measured: peer }, ratio, bar },
+    ];
   } finally {
     rmSync(dir, { recursive: true });
   }

@@ -32,15 +32,15 @@ async function measureTransactions(options: BenchOptions, listener: Listener): P
   for (let run = 0; run < options.warmUp; run += 1) await runCheck();
   const megabytes = Math.round(text.length / 1_000_000);
   const ours = await repeat(options.repetitions, runCheck);
-  const says = `check ${transactions} list-append transactions`;
+  const description = `check ${transactions} list-append transactions`;
   const elle = measureElle(text, Math.min(3, options.repetitions), 1);
   if (typeof elle === "string") listener.missing(`Elle, because ${elle}.`);
   return [
     typeof elle === "string"
-      ? { bench: "check", says, unit: "s", ours, bar: { kind: "max", value: 0.38 / options.divisor } }
+      ? { bench: "check", description, unit: "s", ours, bar: { kind: "max", value: 0.38 / options.divisor } }
       : {
           bench: "check",
-          says,
+          description,
           unit: "s",
           ours,
           peer: { name: "Elle", measured: summarize(elle) },
@@ -49,7 +49,7 @@ async function measureTransactions(options: BenchOptions, listener: Listener): P
         },
     {
       bench: "check",
-      says: `parse them from ${megabytes} MB of EDN`,
+      description: `parse them from ${megabytes} MB of EDN`,
       unit: "s",
       ours: await repeat(options.repetitions, read),
     },
@@ -127,11 +127,11 @@ async function measureEtcd(options: BenchOptions, listener: Listener): Promise<r
   const ours = await repeat(options.repetitions, runCheck);
   const measured = summarize(peer.seconds);
   const ratio = summarize(peer.seconds.map((seconds) => seconds / ours.median));
-  const says = `check ${histories.length} etcd histories, CPU time`;
+  const description = `check ${histories.length} etcd histories, CPU time`;
   return [
     {
       bench: "check",
-      says,
+      description,
       unit: "s",
       ours,
       peer: { name: "Porcupine", measured },
@@ -169,18 +169,18 @@ async function measureCommand(options: BenchOptions, listener: Listener): Promis
     usage.push(JSON.parse(stderr) as (typeof usage)[number]);
   };
   for (let repetition = 0; repetition < Math.min(3, options.repetitions); repetition += 1) run();
-  const says = `the CLI on ${count} register operations`;
+  const description = `the CLI on ${count} register operations`;
   return [
     {
       bench: "check",
-      says: `${says}, CPU time`,
+      description: `${description}, CPU time`,
       unit: "s",
       ours: summarize(usage.map(({ seconds }) => seconds)),
       bar: { kind: "max", value: 6 },
     },
     {
       bench: "check",
-      says: `${says}, peak RSS`,
+      description: `${description}, peak RSS`,
       unit: "MB",
       ours: summarize(usage.map(({ megabytes }) => megabytes)),
       bar: { kind: "max", value: 800 },

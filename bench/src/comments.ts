@@ -105,9 +105,9 @@ export const benchmarkComments: Bench = async (options, listener) => {
       rmSync(dir, { recursive: true });
     }
   }
-  const toRow = (says: string, unit: string, read: (seconds: readonly number[]) => number) => ({
+  const toRow = (description: string, unit: string, read: (seconds: readonly number[]) => number) => ({
     bench: "comments",
-    says,
+    description,
     unit,
     ours: summarize(runs.slice(warmUp).map(read)),
   });

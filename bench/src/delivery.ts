@@ -60,9 +60,9 @@ export const benchmarkDelivery: Bench = async (options, listener) => {
     const measureGitLog = async (): Promise<number> =>
       (await measureTime(() => runGit(["-C", dir, "log", "--topo-order"]))).seconds;
     const { ours, peer, ratio } = await compare(options.repetitions, measureReport, measureGitLog);
-    const says = `report on ${commits} commits in ${commits / batchSize} deployments`;
+    const description = `report on ${commits} commits in ${commits / batchSize} deployments`;
     const baseline = { name: "git log", measured: peer };
-    return [{ bench: "delivery", says, unit: "s", ours, peer: baseline, ratio, bar: { kind: "max", value: 5 } }];
+    return [{ bench: "delivery", description, unit: "s", ours, peer: baseline, ratio, bar: { kind: "max", value: 5 } }];
   } finally {
     rmSync(dir, { recursive: true });
   }

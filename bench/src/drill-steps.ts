@@ -31,7 +31,7 @@ export const benchmarkDrillSteps: Bench = ({ repetitions }, listener) => {
   });
   const rows = (Object.keys(steps) as (keyof StepTimes)[]).map((step): Row => ({
     bench: "drill-steps",
-    says: `${steps[step]}, slowest of ${files.length} drills`,
+    description: `${steps[step]}, slowest of ${files.length} drills`,
     unit: "s",
     ours: summarize(runs.map((drills) => Math.max(...drills.map((times) => times[step])))),
     bar: { kind: "max", value: 0.2 },

@@ -51,5 +51,5 @@ const startedAt = performance.now();
 const { invariants } = simulateFleet(buildStormModel(Number(devices), policies[policy]!), Number(seed));
 const elapsed = (performance.now() - startedAt) / 1_000;
 const violated = invariants.find(({ holds }) => !holds);
-if (violated !== undefined) throw new Error(`A fleet invariant was violated: ${violated.says}`);
+if (violated !== undefined) throw new Error(`A fleet invariant was violated: ${violated.description}`);
 process.stdout.write(JSON.stringify({ seconds: elapsed, resident: readPeakRss() } satisfies Storm));

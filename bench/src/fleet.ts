@@ -25,7 +25,7 @@ export const benchmarkFleet: Bench = async (options, listener) => {
     };
     const storms: Storm[] = [];
     const measureOurSeconds = (seed: number): number => (storms[seed] = run(root, seed)).seconds;
-    const row = { bench: "fleet", says: `${devices} devices, ${name}`, unit: "s" };
+    const row = { bench: "fleet", description: `${devices} devices, ${name}`, unit: "s" };
     if (id === "full-jitter") {
       const releaseDir = checkOutRelease();
       const { ours, peer, ratio } = await compare(
@@ -47,7 +47,7 @@ export const benchmarkFleet: Bench = async (options, listener) => {
       const peak = summarize(resident);
       rows.push({
         bench: "fleet",
-        says: `peak RSS, ${name}`,
+        description: `peak RSS, ${name}`,
         unit: "MB",
         ours: peak,
         bar: { kind: "max", value: 150 },

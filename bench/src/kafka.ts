@@ -8,8 +8,8 @@ const program = repoPath("docs/examples/any-language/python/kafka.py");
 /** Compares the wall time of a busy `fieldbook test` in virtual time with the same test in real time. */
 export const benchmarkKafka: Bench = async ({ divisor, repetitions }, listener) => {
   const limit = String(Math.ceil(20 / divisor));
-  const says = `${limit} s at 1,000 requests/s on two Python nodes, virtual time`;
-  listener.progress(says);
+  const description = `${limit} s at 1,000 requests/s on two Python nodes, virtual time`;
+  listener.progress(description);
   const measureSeconds = (clock: string) => async (): Promise<number> => {
     const load = ["--node-count", "2", "--concurrency", "2n", "--time-limit", limit, "--rate", "1000"];
     const args = [
@@ -36,5 +36,5 @@ export const benchmarkKafka: Bench = async ({ divisor, repetitions }, listener) 
     measureSeconds("real"),
   );
   const bar = { kind: "max", value: 1 } as const;
-  return [{ bench: "kafka", says, unit: "s", ours, peer: { name: "real time", measured: peer }, ratio, bar }];
+  return [{ bench: "kafka", description, unit: "s", ours, peer: { name: "real time", measured: peer }, ratio, bar }];
 };

@@ -72,7 +72,7 @@ async function compareQueue(peer: PythonPeer, python: string, servers: number, o
   const { ours: measured, peer: peerSummary, ratio } = await compare(options.repetitions, measureOurs, measurePeer);
   return {
     bench: "customers",
-    says: `M/M/${servers} at ${100 * utilization}% utilization`,
+    description: `M/M/${servers} at ${100 * utilization}% utilization`,
     unit: "customers/s",
     ours: measured,
     peer: { name: formatPeerName(peer), measured: peerSummary },

@@ -93,7 +93,7 @@ export const benchmarkLoadHold: Bench = async (options, listener) => {
   listener.progress(`memory for ${pendingCount} pending events`);
   rows.push({
     bench: "hold",
-    says: "memory per pending event, a million pending",
+    description: "memory per pending event, a million pending",
     unit: "bytes",
     ours: summarize([measureBytesPerEvent(events)]),
     bar: { kind: "max", value: maxBytesPerEvent },
@@ -119,7 +119,7 @@ export const benchmarkLoadHold: Bench = async (options, listener) => {
       const peerBytes = Math.round(summarize(bytes).median);
       rows.push({
         bench: "hold",
-        says: `a million pending events (peer: ${peerBytes} bytes each)`,
+        description: `a million pending events (peer: ${peerBytes} bytes each)`,
         unit: "events/s",
         ours: measured,
         peer: { name: peer.name, measured: peerSummary },

@@ -12,7 +12,7 @@ export interface Row {
   /** The benchmark's name, as passed to `run.ts`. */
   readonly bench: string;
   /** A short description of the measurement. */
-  readonly says: string;
+  readonly description: string;
   readonly unit: string;
   readonly ours: Summary;
   /** The peer's result, interleaved with ours. Absent if there's no peer. */

@@ -17,14 +17,14 @@ const bar = { kind: "max", value: 1.1 } as const;
 const { memoryUsage } = process;
 
 interface Scenario {
-  readonly says: string;
+  readonly description: string;
   /** Runs for `events` events and calls `onHandled` after each. */
   run(events: number, onHandled: () => undefined): unknown;
 }
 
 const scenarios: readonly Scenario[] = [
   {
-    says: "token ring",
+    description: "token ring",
     run(events, onHandled) {
       const tokens = 2;
       const hops = Math.ceil(events / ringNodes / tokens / ringNodes) * ringNodes;
@@ -32,12 +32,12 @@ const scenarios: readonly Scenario[] = [
     },
   },
   {
-    says: "Raft under faults, no clients",
+    description: "Raft under faults, no clients",
     run: (maxEvents, onHandled) =>
       // Five Raft nodes handle more than 300 events per virtual second.
       runRaft({ span: maxEvents / 300, seed: 1, record: false, clients: false, maxEvents, onHandled }),
   },
-  { says: "calls over links that lose 5%", run: (events, onHandled) => runCalls(events, onHandled) },
+  { description: "calls over links that lose 5%", run: (events, onHandled) => runCalls(events, onHandled) },
 ];
 
 interface MemorySamples {
@@ -86,7 +86,7 @@ export const benchmarkMemory: Bench = (options, listener) => {
   const events = Math.ceil(eventCount / options.divisor);
   const formatMillions = (count: number): string => `${(count / 1_000_000).toFixed(0)} M`;
   const rows = scenarios.map((scenario): Row => {
-    listener.progress(`${scenario.says}, one run of ${formatMillions(events)} events`);
+    listener.progress(`${scenario.description}, one run of ${formatMillions(events)} events`);
     const { liveMb, peakRssMb, aborted } = sampleMemory(scenario, events);
     const sliceWindow = (from: number, to: number): readonly number[] =>
       liveMb.slice(Math.floor(from * liveMb.length), Math.ceil(to * liveMb.length));
@@ -95,7 +95,7 @@ export const benchmarkMemory: Bench = (options, listener) => {
     const reached = aborted ? `aborted after ${formatMillions((liveMb.length / sampleCount) * events)} of ` : "";
     return {
       bench: "memory",
-      says: `${scenario.says}, ${reached}${formatMillions(events)} events, peak RSS ${peakRssMb.toFixed(0)} MB`,
+      description: `${scenario.description}, ${reached}${formatMillions(events)} events, peak RSS ${peakRssMb.toFixed(0)} MB`,
       unit: "MB",
       ours: late,
       peer: { name: "second tenth", measured: early },

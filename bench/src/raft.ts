@@ -7,8 +7,8 @@ import { countHandledEvents, runRaft } from "./raft-load.ts";
 const fullSpan = 1_000;
 
 const modes = [
-  { record: false, says: "five nodes under faults, trace hashed", target: 0.6 },
-  { record: true, says: "five nodes under faults, trace recorded", target: 0.3 },
+  { record: false, description: "five nodes under faults, trace hashed", target: 0.6 },
+  { record: true, description: "five nodes under faults, trace recorded", target: 0.3 },
 ] as const;
 
 /** Events per second for five Raft nodes and their clients, compared with the same nodes in a bare loop. */
@@ -23,14 +23,22 @@ export const benchmarkRaft: Bench = async (options, listener) => {
     return result / seconds;
   };
   const rows: Row[] = [];
-  for (const { record, says, target } of modes) {
-    listener.progress(says);
+  for (const { record, description, target } of modes) {
+    listener.progress(description);
     const measureSimulated = async (seed: number): Promise<number> =>
       counts[seed]! / (await measureTime(() => runRaft({ span, seed, record }))).seconds;
     await compare(options.warmUp, measureSimulated, measureBare);
     const { ours, peer, ratio } = await compare(options.repetitions, measureSimulated, measureBare);
     const bar = { kind: "min", value: target } as const;
-    rows.push({ bench: "raft", says, unit: "events/s", ours, peer: { name: "bare loop", measured: peer }, ratio, bar });
+    rows.push({
+      bench: "raft",
+      description,
+      unit: "events/s",
+      ours,
+      peer: { name: "bare loop", measured: peer },
+      ratio,
+      bar,
+    });
   }
   return rows;
 };

@@ -35,7 +35,7 @@ async function compareRing(peer: Peer, program: string, load: Load, options: Ben
   const { ours: measured, peer: peerSummary, ratio } = await compare(options.repetitions, measureOurs, measurePeer);
   return {
     bench: "ring",
-    says: `five nodes, ${ringNodes * tokens} tokens`,
+    description: `five nodes, ${ringNodes * tokens} tokens`,
     unit: "messages/s",
     ours: measured,
     peer: { name: `${peer.name} ${readPeerVersion(peer)}`, measured: peerSummary },

@@ -89,7 +89,7 @@ export async function measureThroughput(load: Load, seconds: number): Promise<nu
 }
 
 export interface Workload {
-  readonly says: string;
+  readonly description: string;
   readonly load: Load;
   /** The minimum responses per second. */
   readonly target: number;
@@ -101,8 +101,16 @@ export async function seedWorkloads(url: string): Promise<readonly Workload[]> {
   const posts = `${url}/api/v1/threads/${await seedThread(url)}/posts`;
   const body = JSON.stringify({ body: "A reply with some **words**." });
   return [
-    { says: `a thread with ${replies} replies, page`, load: { url: `${url}/threads/${thread}/` }, target: 500 },
-    { says: `a thread with ${replies} replies, JSON`, load: { url: `${url}/api/v1/threads/${thread}` }, target: 500 },
-    { says: "durable posts", load: { url: posts, method: "POST", body, headers: buildHeaders(url) }, target: 100 },
+    { description: `a thread with ${replies} replies, page`, load: { url: `${url}/threads/${thread}/` }, target: 500 },
+    {
+      description: `a thread with ${replies} replies, JSON`,
+      load: { url: `${url}/api/v1/threads/${thread}` },
+      target: 500,
+    },
+    {
+      description: "durable posts",
+      load: { url: posts, method: "POST", body, headers: buildHeaders(url) },
+      target: 100,
+    },
   ];
 }

@@ -40,8 +40,8 @@ export async function measurePooler(
   const [pooled, direct] = [await prepare(pooler.url), await prepare(await postgres.newDatabase())];
   const seconds = Math.max(1, Math.round(3 / divisor));
   const rows: Row[] = [];
-  for (const [index, { says, load }] of pooled.entries()) {
-    listener.progress(`${says}, with and without PgBouncer`);
+  for (const [index, { description, load }] of pooled.entries()) {
+    listener.progress(`${description}, with and without PgBouncer`);
     const measurePooled = () => measureThroughput(load, seconds);
     const measureDirect = () => measureThroughput(direct[index]!.load, seconds);
     // The first pair warms up both servers.
@@ -49,7 +49,7 @@ export async function measurePooler(
     const { ours, peer, ratio } = await compare(repetitions, measurePooled, measureDirect);
     rows.push({
       bench: "server",
-      says: `${says}, PgBouncer`,
+      description: `${description}, PgBouncer`,
       unit: "/s",
       ours,
       peer: { name: "direct", measured: peer },

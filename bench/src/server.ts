@@ -24,7 +24,7 @@ const toSummary = (value: number): Summary => ({ median: value, min: value, max:
 /** Runs one kind of request at maximum throughput, and then at half that rate. */
 async function measureLoad(
   store: string,
-  { says, load, target }: Workload,
+  { description, load, target }: Workload,
   options: BenchOptions,
 ): Promise<readonly Row[]> {
   const seconds = Math.max(2, Math.round(10 / options.divisor));
@@ -34,14 +34,14 @@ async function measureLoad(
   return [
     {
       bench: "server",
-      says: `${says}, ${store}`,
+      description: `${description}, ${store}`,
       unit: "/s",
       ours: toSummary(full),
       bar: { kind: "min", value: target },
     },
     {
       bench: "server",
-      says: `p99 at half that rate, ${store}`,
+      description: `p99 at half that rate, ${store}`,
       unit: "ms",
       ours: toSummary(half.p99),
       bar: { kind: "max", value: 100 },
@@ -62,16 +62,16 @@ async function measureStore(
     const pages = { url: server.url + chapter, headers: { "Accept-Encoding": "br" } };
     const rows: Row[] = [];
     for (const workload of [
-      { says: "chapter pages", load: pages, target: 3_000 },
+      { description: "chapter pages", load: pages, target: 3_000 },
       ...(await seedWorkloads(server.url)),
     ]) {
-      listener.progress(`${workload.says} on ${store}`);
+      listener.progress(`${workload.description} on ${store}`);
       rows.push(...(await measureLoad(store, workload, options)));
     }
     const rss = toSummary(readRssMb(server.process));
     rows.push({
       bench: "server",
-      says: `RSS afterward, ${store}`,
+      description: `RSS afterward, ${store}`,
       unit: "MB",
       ours: rss,
       bar: { kind: "max", value: 200 },

@@ -71,9 +71,9 @@ const post = (url: string, index: number, signal?: AbortSignal): Promise<Respons
 
 const summarizeSample = (value: number): Row["ours"] => summarize([value]);
 
-const buildRow = (says: string, unit: string, ours: Row["ours"], bar?: Row["bar"]): Row => ({
+const buildRow = (description: string, unit: string, ours: Row["ours"], bar?: Row["bar"]): Row => ({
   bench: "sign-in",
-  says,
+  description,
   unit,
   ours,
   ...(bar !== undefined && { bar }),

@@ -15,14 +15,19 @@ it("has the table that `npm run bench:table` generates from results.json", () =>
 
 it("shows a missed target as missed", () => {
   const ours = { median: 4, min: 4, max: 4 };
-  const row = { bench: "ring", says: "five nodes", unit: "messages/s", ours, ratio: ours };
+  const row = { bench: "ring", description: "five nodes", unit: "messages/s", ours, ratio: ours };
   const text = formatResults({ ...results, rows: [{ ...row, bar: { kind: "min", value: 5 } }] });
   expect(text).toContain("0 of 1 targets met");
   expect(text).toMatch(/4\.00× +\| ≥ 5× +\| \*\*missed\*\*/);
 });
 
 it("says which rows come from an earlier run", () => {
-  const row = (bench: string, median: number) => ({ bench, says: "", unit: "s", ours: { median, min: 0, max: 9 } });
+  const row = (bench: string, median: number) => ({
+    bench,
+    description: "",
+    unit: "s",
+    ours: { median, min: 0, max: 9 },
+  });
   const run = (commit: string, ...rows: Results["rows"]) => ({
     ...results,
     earlier: {},
@@ -42,7 +47,7 @@ it("says which rows come from an earlier run", () => {
 
 it("drops a missing benchmark or peer once it's been measured", () => {
   const ours = { median: 1, min: 1, max: 1 };
-  const row = { bench: "check", says: "", unit: "s", ours, peer: { name: "Elle", measured: ours } };
+  const row = { bench: "check", description: "", unit: "s", ours, peer: { name: "Elle", measured: ours } };
   const missing = ["check: It crashed.", "Elle, because it isn't installed.", "server: It didn't start."];
   const merged = mergeResults({ ...results, missing }, { ...results, rows: [row], missing: [] }, []);
   expect(merged.missing).toEqual(["server: It didn't start."]);

@@ -35,11 +35,11 @@ const formatMedianWithRange = ({ median, min, max }: Summary, format: (value: nu
   min === max ? format(median) : `${format(median)} (${format(min)} to ${format(max)})`;
 
 function formatCells(row: Row): readonly string[] {
-  const { bench, says, unit, ours, peer, ratio, bar } = row;
+  const { bench, description, unit, ours, peer, ratio, bar } = row;
   const met = meetsTarget(row);
   return [
     bench,
-    says,
+    description,
     `${formatMedianWithRange(ours, formatNumber)}${unit === "%" ? "" : " "}${unit}`,
     peer === undefined ? "" : `${peer.name}: ${formatNumber(peer.measured.median)}`,
     ratio === undefined ? "" : formatMedianWithRange(ratio, formatRatio),

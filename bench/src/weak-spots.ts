@@ -26,9 +26,9 @@ export const benchmarkWeakSpots: Bench = async ({ repetitions, divisor }, listen
   };
   const small = await measure("docs/examples/shop.yaml", 1, repetitions);
   const large = await measure("bench/graphs/twelve-services.yaml", 2, divisor > 1 ? 1 : 3);
-  const buildRow = (says: string, unit: string, values: readonly number[], bar: Row["bar"]): Row => ({
+  const buildRow = (description: string, unit: string, values: readonly number[], bar: Row["bar"]): Row => ({
     bench: "weak-spots",
-    says,
+    description,
     unit,
     ours: summarize(values),
     bar,

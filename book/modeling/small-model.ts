@@ -67,7 +67,7 @@ export function smallModel<const Specs extends ParameterSpecs, Metric extends st
           { label: "this run", role: "run", points: computePoints(values, seed) },
         ],
         here: Number(values[parameter]),
-        says: `${label}: ${model.measure(values, seed)[metric].toFixed(digits)} ${unit}`.trim(),
+        description: `${label}: ${model.measure(values, seed)[metric].toFixed(digits)} ${unit}`.trim(),
       };
     },
   });

@@ -17,9 +17,9 @@ describe("chapter experiments", () => {
     "%s renders against a comparison run, with a description",
     (id, experiment) => {
       const values = small[id] ?? {};
-      const { says } = experiment.picture(values, 3, { values, name: "identical run" });
-      expect(says.length).toBeGreaterThan(20);
-      expect(says).not.toMatch(/\.[A-Z]/);
+      const { description } = experiment.picture(values, 3, { values, name: "identical run" });
+      expect(description.length).toBeGreaterThan(20);
+      expect(description).not.toMatch(/\.[A-Z]/);
     },
   );
 

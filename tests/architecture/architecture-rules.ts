@@ -14,7 +14,7 @@ export interface SourceFile {
 export interface Problem {
   readonly rule: string;
   readonly path: string;
-  readonly says: string;
+  readonly message: string;
 }
 
 /** An allowed violation, with the reason. */
@@ -161,7 +161,7 @@ function findCycles(files: readonly SourceFile[]): Problem[] {
   }
   return [...remaining].map((path) => {
     const next = imports.get(path)!.find((dependency) => remaining.has(dependency))!;
-    return { rule: "no import cycles", path, says: `it imports ${next}, which leads back to it` };
+    return { rule: "no import cycles", path, message: `it imports ${next}, which leads back to it` };
   });
 }
 
@@ -188,11 +188,11 @@ function findEntryPointProblems(files: readonly SourceFile[]): Problem[] {
     );
     const actual = JSON.stringify(manifest?.exports ?? {});
     return [
-      ...(manifest?.name === name ? [] : [{ rule, path, says: `the name should be "${name}"` }]),
+      ...(manifest?.name === name ? [] : [{ rule, path, message: `the name should be "${name}"` }]),
       ...(actual === JSON.stringify(entryPoints)
         ? []
-        : [{ rule, path, says: `exports should be ${JSON.stringify(entryPoints)}` }]),
-      ...missing.map((entryPoint) => ({ rule, path, says: `the entry point ${entryPoint} is missing` })),
+        : [{ rule, path, message: `exports should be ${JSON.stringify(entryPoints)}` }]),
+      ...missing.map((entryPoint) => ({ rule, path, message: `the entry point ${entryPoint} is missing` })),
     ];
   });
 }
@@ -222,12 +222,15 @@ function findDependencyProblems(files: readonly SourceFile[]): Problem[] {
         for (const dependency of found) used.add(dependency);
         const canUseRoot = isTest(file.path) || (workspace.name === "@fieldbook/publish" && pdfTools.includes(name));
         if (found.length === 0 && name !== workspace.name && !(canUseRoot && testDependencies.has(name))) {
-          problems.push({ rule, path: file.path, says: `"${name}" is imported but not declared in ${path}` });
+          problems.push({ rule, path: file.path, message: `"${name}" is imported but not declared in ${path}` });
         }
       }
     }
     const unused = declared.filter((name) => !used.has(name));
-    return [...problems, ...unused.map((name) => ({ rule, path, says: `"${name}" is declared but never imported` }))];
+    return [
+      ...problems,
+      ...unused.map((name) => ({ rule, path, message: `"${name}" is declared but never imported` })),
+    ];
   });
 }
 
@@ -236,10 +239,10 @@ function findLockFileProblems(files: readonly SourceFile[]): Problem[] {
   const path = "package-lock.json";
   const packages = parse<Lock>(files, path)?.packages ?? {};
   return Object.entries(packages).flatMap(([dir, { resolved, optionalDependencies }]) => [
-    ...(resolved?.includes("://") === true ? [{ rule, path, says: `${dir} hardcodes a registry host` }] : []),
+    ...(resolved?.includes("://") === true ? [{ rule, path, message: `${dir} hardcodes a registry host` }] : []),
     ...Object.keys(optionalDependencies ?? {})
       .filter((name) => !isLocked(packages, dir, name))
-      .map((name) => ({ rule, path, says: `${name}, which ${dir} needs on other platforms, is missing` })),
+      .map((name) => ({ rule, path, message: `${name}, which ${dir} needs on other platforms, is missing` })),
   ]);
 }
 
@@ -248,7 +251,9 @@ export function findViolations(files: readonly SourceFile[]): Problem[] {
   const fileProblems = files
     .filter(({ path }) => path !== "package-lock.json")
     .flatMap((file) =>
-      Object.entries(fileRules).flatMap(([rule, find]) => find(file).map((says) => ({ rule, path: file.path, says }))),
+      Object.entries(fileRules).flatMap(([rule, find]) =>
+        find(file).map((message) => ({ rule, path: file.path, message })),
+      ),
     );
   return [
     ...fileProblems,

@@ -46,7 +46,7 @@ describe("the architecture rules", () => {
   const { remaining, unused } = applyExceptions(findViolations(readFiles("")), exceptions);
 
   it("hold for every file", () => {
-    expect(remaining.map(({ path, rule, says }) => `${path}: ${rule}: ${says}`)).toEqual([]);
+    expect(remaining.map(({ path, rule, message }) => `${path}: ${rule}: ${message}`)).toEqual([]);
   });
 
   it("have no unused exceptions", () => {
@@ -160,7 +160,7 @@ describe("a violation is detected", () => {
       { path: "packages/base/kernel/src/printable.ts", text: "" },
       { path: "packages/base/kernel/src/verdict.ts", text: "" },
     ]).filter(({ path }) => path.startsWith("packages/base/kernel/"));
-    expect(problems.map(({ says }) => says)).toEqual([
+    expect(problems.map(({ message }) => message)).toEqual([
       'exports should be {".":"./src/index.ts","./internal":"./src/internal.ts","./printable":"./src/printable.ts","./verdict":"./src/verdict.ts"}',
       '"undeclared" is imported but not declared in packages/base/kernel/package.json',
       '"idle" is declared but never imported',
@@ -188,7 +188,7 @@ describe("a violation is detected", () => {
       },
     };
     const problems = findViolations([{ path: "package-lock.json", text: JSON.stringify(lock) }]);
-    expect(problems.filter(({ path }) => path === "package-lock.json").map(({ says }) => says)).toEqual([
+    expect(problems.filter(({ path }) => path === "package-lock.json").map(({ message }) => message)).toEqual([
       "@tool/darwin-x64, which node_modules/tool needs on other platforms, is missing",
       "node_modules/@tool/linux-x64 hardcodes a registry host",
     ]);
@@ -196,7 +196,7 @@ describe("a violation is detected", () => {
 });
 
 describe("applyExceptions", () => {
-  const problem = { rule: "text is plain", path: "book/a.md", says: "the invisible character U+200b" };
+  const problem = { rule: "text is plain", path: "book/a.md", message: "the invisible character U+200b" };
   const exception = { rule: problem.rule, path: problem.path, reason: "shows what such a character does" };
 
   it("allows only that rule in that file", () => {

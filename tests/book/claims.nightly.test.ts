@@ -17,7 +17,7 @@ const fastClaims = claims
 it.each(fastClaims)("$id and its control reproduce their stored evidence", { timeout: 300_000 }, async (test) => {
   const engine = getIdentity(test.claim.experiment.id);
   const { sides } = await proveClaim(test.claim, pool, { engine, date: "2000-01-01" });
-  expect(sides.claim, sides.claim.says).toMatchObject({ met: true });
-  expect(sides.control, sides.control.says).toMatchObject({ met: true });
+  expect(sides.claim, sides.claim.message).toMatchObject({ met: true });
+  expect(sides.control, sides.control.message).toMatchObject({ met: true });
   expect(sides).toEqual(test.stored);
 });

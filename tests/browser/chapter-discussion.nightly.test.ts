@@ -119,7 +119,7 @@ describe.skipIf(whyNoChromium !== undefined)(
     it("shows each dispute of a claim once, even after a run on the page", async () => {
       await page.goto(site.url + chapter);
       const id = ((await page.locator("fieldbook-claim").first().getAttribute("id")) ?? "").replace("claim-", "");
-      const createDispute = (says: string) => ({ claim: id, threadId: says, says, reproduced: true });
+      const createDispute = (message: string) => ({ claim: id, threadId: message, message, reproduced: true });
       await page.route("**/api/v1/placed-threads?*", async (route) => {
         const response = await route.fetch();
         const body = (await response.json()) as object;

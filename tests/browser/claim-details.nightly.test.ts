@@ -21,7 +21,7 @@ const findSeed = (verdict: "holds" | "violated"): string => {
 };
 const violatedSeed = findSeed("violated");
 const passingSeed = findSeed("holds");
-const violationMessage = experiment.run(parameters, Number(violatedSeed)).verdicts["linearizable"]!.says;
+const violationMessage = experiment.run(parameters, Number(violatedSeed)).verdicts["linearizable"]!.message;
 
 describe.skipIf(whyNoChromium !== undefined)(`the evidence page ${whyNoChromium ?? ""}`.trim(), () => {
   /** Opens a page at a claim for the duration of the action. */

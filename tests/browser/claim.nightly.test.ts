@@ -87,12 +87,12 @@ describe.skipIf(whyNoChromium !== undefined)(`a live claim ${whyNoChromium ?? ""
   it.each([id, chart, sentence, scene])("shows %s and its assumptions without JavaScript", async (target) => {
     await site.visit(`/c/${target}/`, { javaScriptEnabled: false }, async (page) => {
       const claim = page.locator("fieldbook-claim");
-      const { says, control, breaksWhen } = claims.find((each) => each.id === target)!;
+      const { description, control, breaksWhen } = claims.find((each) => each.id === target)!;
       expect(await claim.locator(":is(svg, .claim-bar, .claim-statement b):visible").count()).toBeGreaterThan(0);
       expect(await claim.locator(":is(button, input, select):visible").count()).toBe(0);
       await claim.getByRole("link", { name: "Evidence" }).click();
       const text = await claim.locator(".claim-limits").innerText();
-      for (const statement of [says, control.says, breaksWhen]) expect(text).toContain(statement);
+      for (const statement of [description, control.description, breaksWhen]) expect(text).toContain(statement);
     });
   });
 

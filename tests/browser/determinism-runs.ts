@@ -129,7 +129,7 @@ export const randomFaults = Object.values(faultKinds)
 const withRandomFaults: System = defineSystem({
   id: "all-faults",
   title: "Gossip register under all faults",
-  says: "For comparing runs.",
+  description: "For comparing runs.",
   leavesOut: "Nothing is promised.",
   source: "none",
   node: withOperator,
@@ -141,7 +141,9 @@ const withRandomFaults: System = defineSystem({
   survives: randomFaults,
   next: withOperator,
   operator: [{ command: "speak", draw: (_draws, nodes) => ({ nodes: nodes.slice(1), data: null }) }],
-  properties: [{ id: "none", says: "Nothing.", judge: () => ({ verdict: "holds", says: "Nothing is promised." }) }],
+  properties: [
+    { id: "none", description: "Nothing.", judge: () => ({ verdict: "holds", message: "Nothing is promised." }) },
+  ],
   sometimes: [],
   mutants: [],
 });

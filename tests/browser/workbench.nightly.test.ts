@@ -94,8 +94,8 @@ describe.skipIf(whyNoChromium !== undefined)(`the workbench ${whyNoChromium ?? "
       expect(download.suggestedFilename()).toBe(`${system.id}-${passingSeed}.run.json`);
       const text = await readDownload(download);
       const counterexample = readCounterexample(text);
-      const { match, says } = replayCounterexample(system, counterexample, counterexample.code);
-      expect([match, says]).toEqual([
+      const { match, message } = replayCounterexample(system, counterexample, counterexample.code);
+      expect([match, message]).toEqual([
         "same",
         "The run is identical, event for event. The code hasn't changed since this counterexample was saved. Nothing is violated, as before.",
       ]);
@@ -110,7 +110,7 @@ describe.skipIf(whyNoChromium !== undefined)(`the workbench ${whyNoChromium ?? "
   it("shows which node is a spare when choosing nodes", async () => {
     await site.visit("/lab/raft/", {}, async (page) => {
       await openWorkbench(page);
-      const nodes = page.getByRole("spinbutton", { name: "nodes", description: findSystem("raft").nodes.says! });
+      const nodes = page.getByRole("spinbutton", { name: "nodes", description: findSystem("raft").nodes.description! });
       expect(await nodes.inputValue()).toBe("5");
     });
   });
@@ -355,7 +355,7 @@ describe.skipIf(whyNoChromium !== undefined)(`the workbench ${whyNoChromium ?? "
       async (workbench, page) => {
         expect(await workbench.getByRole("img").first().isVisible()).toBe(true);
         expect(await workbench.locator("button, input, select").count()).toBe(0);
-        expect(await page.locator("main").innerText()).toContain(system.mutants[0]!.says);
+        expect(await page.locator("main").innerText()).toContain(system.mutants[0]!.description);
       },
       "",
       { javaScriptEnabled: false },

@@ -8,7 +8,7 @@ const json = (document: unknown, exit = 0): Summary => summarize(exit, JSON.stri
 describe("listDifferences", () => {
   it.each([
     ["a new key", { a: 1 }, { a: 1, b: { c: 2 } }],
-    ["a new number or message", { a: 1, says: "No." }, { a: 2, says: "Yes." }],
+    ["a new number or message", { a: 1, message: "No." }, { a: 2, message: "Yes." }],
     ["a new identifier, or a new order", [{ id: "a" }, { id: "b" }], [{ id: "c" }, { id: "b" }, { id: "a" }]],
     ["a value that's no longer null", [1, null], [1, 2]],
   ])("allows %s", (_, old, current) => {

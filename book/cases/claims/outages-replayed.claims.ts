@@ -15,7 +15,7 @@ const neverFails = holds("serves", { seeds: 20 });
 
 const removingHalfFailsAll = claim({
   id: "half-of-the-servers-answer-nobody",
-  says:
+  description:
     "If a command removes half of forty servers at 60% utilization, almost no requests succeed, even though five " +
     "sixths of the required capacity is left.",
   experiment: removedServers,
@@ -24,7 +24,7 @@ const removingHalfFailsAll = claim({
   label: "The command removes 20 of 40",
   control: {
     label: "The tool has a guardrail",
-    says:
+    description:
       "Given the same command, a tool that won’t push the remaining servers above 70% utilization keeps nearly " +
       "all requests succeeding.",
     parameters: { taken: 20, busiest: 70 },
@@ -45,14 +45,15 @@ const untestedLossRate = { value: 64.4, formula: "the mean of (1 − e⁻ᵗ)⁵
 
 const untestedBackupsFail = claim({
   id: "five-untried-backups",
-  says: "Among companies with five kinds of backup that are never tested, 64% can’t restore anything in the third year.",
+  description:
+    "Among companies with five kinds of backup that are never tested, 64% can’t restore anything in the third year.",
   experiment: backupMethods,
   parameters: { ways: 5, tried: false },
   expect: agrees("nothing", { ...untestedLossRate, within: 2 }),
   label: "Five kinds, never tested",
   control: {
     label: "One kind, tested monthly",
-    says: "With one kind of backup that’s restored every month, almost no company loses everything.",
+    description: "With one kind of backup that’s restored every month, almost no company loses everything.",
     parameters: { ways: 1, tried: true },
     expect: differs("nothing", { ...untestedLossRate, by: 55 }),
   },
@@ -64,7 +65,7 @@ const untestedBackupsFail = claim({
 
 const globalRuleOutage = claim({
   id: "one-rule-on-all-servers",
-  says:
+  description:
     "A rule that makes each request take forty times as long causes nearly all requests to fail if it reaches all " +
     "fifty servers at once.",
   experiment: costlyRule,
@@ -73,7 +74,7 @@ const globalRuleOutage = claim({
   label: "All servers at once",
   control: {
     label: "One server first",
-    says:
+    description:
       "If the same rule goes to one server first, a check on that server’s error rate rolls it back before the " +
       "others get it.",
     parameters: { servers: 50, first: true },
@@ -94,7 +95,7 @@ const noLookups = { value: 0, formula: "every site has withdrawn", seeds: 30 } a
 
 const allSitesWithdraw = claim({
   id: "healthy-name-servers-leave-together",
-  says:
+  description:
     "If DNS servers withdraw from service when they can’t reach the data center, and none of them can, no lookups " +
     "succeed, even though every server is healthy.",
   experiment: dnsWithdrawal,
@@ -103,7 +104,7 @@ const allSitesWithdraw = claim({
   label: "Each site decides for itself",
   control: {
     label: "Each site checks three peers",
-    says:
+    description:
       "If each site first checks with three peers and stays in service when two have the same problem, users " +
       "still get an address.",
     parameters: { cut: 20, doubt: true },
@@ -119,7 +120,7 @@ const allSitesWithdraw = claim({
 
 const coldCacheRecovery = claim({
   id: "let-in-all-at-once",
-  says:
+  description:
     "After an outage that emptied the caches, a service that admits all users at once doesn’t recover within " +
     "three minutes. One that admits them gradually does.",
   experiment: coldStart,
@@ -128,7 +129,7 @@ const coldCacheRecovery = claim({
   label: "Admit all users at once",
   control: {
     label: "Ramp up gradually",
-    says: "If users are admitted in stages of forty seconds each, the service recovers.",
+    description: "If users are admitted in stages of forty seconds each, the service recovers.",
     parameters: { steps: true },
     expect: neverFails,
   },
@@ -152,14 +153,16 @@ const entireFleet = {
 const rolloutOutrunsCrash = claim({
   id: "a-rollout-outruns-a-delayed-crash",
   scene: delayedCrashScene,
-  says: "A staged rollout that finishes before a delayed crash appears takes down every site and marks the bad config as good.",
+  description:
+    "A staged rollout that finishes before a delayed crash appears takes down every site and marks the bad config as good.",
   experiment: delayedCrash,
   parameters: { bake: 1 },
   expect: agrees("crashed", { ...entireFleet, within: 1 }),
   label: "Bake for 1 minute",
   control: {
     label: "Bake for 10 minutes",
-    says: "The first wave crashes while the rollout is still waiting, so it stops there, and the last known good config stays intact.",
+    description:
+      "The first wave crashes while the rollout is still waiting, so it stops there, and the last known good config stays intact.",
     parameters: { bake: 10 },
     expect: differs("crashed", { ...entireFleet, by: 95 }),
   },

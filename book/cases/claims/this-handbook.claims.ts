@@ -4,7 +4,7 @@ import { bestOfMany, passingTests, withAndWithout } from "../scenarios/this-hand
 
 const controlAlsoRecovers = claim({
   id: "a-true-sentence-can-prove-nothing",
-  says:
+  description:
     "At 20 requests per second and a capacity of 100, a service recovers from ten bad seconds with or without a " +
     "retry limit.",
   experiment: withAndWithout,
@@ -13,7 +13,7 @@ const controlAlsoRecovers = claim({
   label: "20 requests per second",
   control: {
     label: "80 requests per second",
-    says: "At 80 requests per second, the service recovers with the limit but not without it.",
+    description: "At 80 requests per second, the service recovers with the limit but not without it.",
     parameters: { offered: 80 },
     expect: holds("matters", { seeds: 20 }),
   },
@@ -27,14 +27,14 @@ const missRate = { value: 35.8, formula: "0.95²⁰", seeds: 60 } as const;
 
 const passingTestsMissBug = claim({
   id: "twenty-clean-tests",
-  says: "If a bug shows up in one run out of twenty, 36% of the teams that run the test twenty times miss it.",
+  description: "If a bug shows up in one run out of twenty, 36% of the teams that run the test twenty times miss it.",
   experiment: passingTests,
   parameters: { runs: 20 },
   expect: agrees("clean", { ...missRate, within: 1 }),
   label: "Twenty runs",
   control: {
     label: "A hundred runs",
-    says: "If each team does a hundred runs, almost none of them miss it.",
+    description: "If each team does a hundred runs, almost none of them miss it.",
     parameters: { runs: 100 },
     expect: differs("clean", { ...missRate, by: 30 }),
   },
@@ -47,14 +47,15 @@ const falsePositiveRate = { value: 64.2, formula: "1 − 0.95²⁰", seeds: 60 }
 
 const multipleComparisons = claim({
   id: "the-best-of-twenty-useless-ideas",
-  says: "If teams test twenty useless ideas and report the first one that passes, 64% of them have a success to report.",
+  description:
+    "If teams test twenty useless ideas and report the first one that passes, 64% of them have a success to report.",
   experiment: bestOfMany,
   parameters: { ideas: 20, again: false },
   expect: agrees("fooled", { ...falsePositiveRate, within: 1 }),
   label: "Report the first success",
   control: {
     label: "Retest it first",
-    says: "If teams retest a success before reporting it, few of them are fooled.",
+    description: "If teams retest a success before reporting it, few of them are fooled.",
     parameters: { ideas: 20, again: true },
     expect: differs("fooled", { ...falsePositiveRate, by: 55 }),
   },

@@ -46,7 +46,7 @@ const buildIndexGraph = (requested: number): ServiceGraph => ({
       instances: requested,
       at: seconds(30),
       until: seconds(120),
-      says: "servers removed",
+      description: "servers removed",
     },
   ],
 });
@@ -73,18 +73,18 @@ export const removedServers: AnyExperiment = defineGraphExperiment({
       "The tool removes fewer servers if the rest would exceed this. 10,000% means no limit.",
     ),
   },
-  properties: { serves: { says: "Nine requests in ten succeed after the servers are removed." } },
+  properties: { serves: { description: "Nine requests in ten succeed after the servers are removed." } },
   metrics: { answered: successMetric, removed: { label: "removed servers", unit: "", digits: 0 } },
   graph: ({ taken: requested, busiest: maxUtilization }) =>
     buildIndexGraph(countRemovableServers(requested, maxUtilization)),
   findings({ taken: requested, busiest: maxUtilization }, run) {
     const successRate = computeSuccessRate(run, 60, 120);
     const removed = countRemovableServers(requested, maxUtilization);
-    const says = `With ${removed} of forty servers removed, ${successRate.toFixed(0)}% of requests succeed.`;
+    const message = `With ${removed} of forty servers removed, ${successRate.toFixed(0)}% of requests succeed.`;
     return {
-      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", says } },
+      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", message } },
       metrics: { answered: successRate, removed },
-      says,
+      description: message,
     };
   },
 });
@@ -164,16 +164,16 @@ export const costlyRule: AnyExperiment = defineGraphExperiment({
         "gets it.",
     ),
   },
-  properties: { serves: { says: "Nine requests in ten succeed with the rule in place." } },
+  properties: { serves: { description: "Nine requests in ten succeed with the rule in place." } },
   metrics: { answered: successMetric },
   graph: ({ servers, first }) => buildEdgeGraph(servers, first),
   findings(_, run) {
     const successRate = computeSuccessRate(run, 60, 120);
-    const says = `After the rule is deployed, ${successRate.toFixed(0)}% of requests succeed.`;
+    const message = `After the rule is deployed, ${successRate.toFixed(0)}% of requests succeed.`;
     return {
-      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", says } },
+      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", message } },
       metrics: { answered: successRate },
-      says,
+      description: message,
     };
   },
 });
@@ -275,7 +275,7 @@ const buildRecoveryGraph = (isGradual: boolean): ServiceGraph => ({
       service: "game",
       at: seconds(timeline.stop),
       until: seconds(timeline.start),
-      says: "total outage",
+      description: "total outage",
     },
     { kind: "cache-flush", service: "database", at: seconds(timeline.start), until: seconds(timeline.start) },
     ...(isGradual ? [admit(0.1, 30, 70), admit(0.3, 70, 110), admit(0.6, 110, 150)] : []),
@@ -292,16 +292,16 @@ export const coldStart: AnyExperiment = defineGraphExperiment({
     "everyone.",
   leavesOut: "Users who give up, and the many other services that start at the same time.",
   parameters: { steps: flag("admit users gradually", false, "Each stage lasts forty seconds.") },
-  properties: { serves: { says: "Nine requests in ten succeed in the last minute." } },
+  properties: { serves: { description: "Nine requests in ten succeed in the last minute." } },
   metrics: { answered: successMetric },
   graph: ({ steps: isGradual }) => buildRecoveryGraph(isGradual),
   findings(_, run) {
     const successRate = computeSuccessRate(run, timeline.end - 60, timeline.end);
-    const says = `In the last minute, ${successRate.toFixed(0)}% of requests succeed.`;
+    const message = `In the last minute, ${successRate.toFixed(0)}% of requests succeed.`;
     return {
-      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", says } },
+      verdicts: { serves: { verdict: successRate >= 90 ? "holds" : "violated", message } },
       metrics: { answered: successRate },
-      says,
+      description: message,
     };
   },
 });

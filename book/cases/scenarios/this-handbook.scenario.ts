@@ -31,16 +31,16 @@ export const withAndWithout: AnyExperiment = defineExperiment({
   parameters: {
     offered: integer("requests", { unit: "/s", min: 10, max: 95, step: 5, default: 20 }, "The capacity is 100."),
   },
-  properties: { matters: { says: "The service recovers with the limit but not without it." } },
+  properties: { matters: { description: "The service recovers with the limit but not without it." } },
   metrics: {
     limited: { label: "final success rate with the limit", unit: "%", digits: 0 },
     free: { label: "final success rate without it", unit: "%", digits: 0 },
   },
   run({ offered }, seed) {
     const { limited, free: unlimited, matters, traceHash, events } = runWithAndWithoutLimit(offered, seed);
-    const says = `By the end, ${limited.toFixed(0)}% succeed with the limit and ${unlimited.toFixed(0)}% without it.`;
+    const message = `By the end, ${limited.toFixed(0)}% succeed with the limit and ${unlimited.toFixed(0)}% without it.`;
     return {
-      verdicts: { matters: { verdict: matters ? "holds" : "violated", says } },
+      verdicts: { matters: { verdict: matters ? "holds" : "violated", message } },
       metrics: { limited, free: unlimited },
       traceHash,
       events,
@@ -58,7 +58,7 @@ export const withAndWithout: AnyExperiment = defineExperiment({
         { label: "with the limit", role: "run", points: points.map(({ x, limited }) => ({ x, y: limited })) },
       ],
       here: offered,
-      says: "At low traffic, the limit makes no difference.",
+      description: "At low traffic, the limit makes no difference.",
     };
   },
 });

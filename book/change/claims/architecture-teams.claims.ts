@@ -11,14 +11,15 @@ const expectedWeeks = { value: 6.1, formula: "2 weeks / 0.8⁵", seeds: 200 } as
 
 const releaseTrainDelay = claim({
   id: "five-teams-one-release",
-  says: "Five teams that release together, each ready four times out of five, take six weeks to ship a change, even though there's a release date every two weeks.",
+  description:
+    "Five teams that release together, each ready four times out of five, take six weeks to ship a change, even though there's a release date every two weeks.",
   experiment: releaseTrain,
   parameters: { teams: 5, ready: 80, freeze: false },
   expect: agrees("weeks", { ...expectedWeeks, within: 0.3 }),
   label: "One shared release",
   control: {
     label: "Independent releases",
-    says: "A team that releases independently is late only one time in five.",
+    description: "A team that releases independently is late only one time in five.",
     parameters: { teams: 1, ready: 80, freeze: false },
     expect: differs("weeks", { ...expectedWeeks, by: 3 }),
   },
@@ -33,14 +34,15 @@ const independentChangeRate = { value: 9.7, formula: "(3 × 0.8 × 0.2² + 0.2³
 
 const layerTeamsAreCoupled = claim({
   id: "a-team-for-each-layer",
-  says: "Teams that own layers can make one change in ten on their own. Teams that own domains can make nine in ten.",
+  description:
+    "Teams that own layers can make one change in ten on their own. Teams that own domains can make nine in ten.",
   experiment: teamBoundaries,
   parameters: { touches: 80, bySubject: false },
   expect: agrees("alone", { ...independentChangeRate, within: 1 }),
   label: "A team per layer",
   control: {
     label: "A team per domain",
-    says: "Most changes involve one domain and stay within the team that owns it.",
+    description: "Most changes involve one domain and stay within the team that owns it.",
     parameters: { touches: 80, bySubject: true },
     expect: differs("alone", { ...independentChangeRate, by: 70 }),
   },
@@ -55,14 +57,14 @@ const expectedLatency = { value: 111, formula: "8 × 5 ms / (1 − 0.8²)", seed
 
 const servicesAddLatency = claim({
   id: "eight-services-on-the-same-machines",
-  says: "The same work on the same machines takes 111 ms across eight services and 42 ms in a monolith.",
+  description: "The same work on the same machines takes 111 ms across eight services and 42 ms in a monolith.",
   experiment: monolithVsServices,
   parameters: { services: 8 },
   expect: agrees("latency", { ...expectedLatency, within: 5 }),
   label: "Eight services",
   control: {
     label: "One monolith",
-    says: "All workers share one queue, so none is idle while a request waits.",
+    description: "All workers share one queue, so none is idle while a request waits.",
     parameters: { services: 1 },
     expect: differs("latency", { ...expectedLatency, by: 55 }),
   },
@@ -75,14 +77,14 @@ const expectedWait = { value: 54, formula: "0.9 / (2 × (1 − 0.9)) × 12 min",
 
 const sharedPipelineWait = claim({
   id: "the-ninth-team-at-the-pipeline",
-  says: "Five teams wait six minutes for a shared pipeline. Nine teams wait 54.",
+  description: "Five teams wait six minutes for a shared pipeline. Nine teams wait 54.",
   experiment: sharedPipeline,
   parameters: { teams: 9, own: false },
   expect: agrees("waits", { ...expectedWait, within: 4 }),
   label: "One shared pipeline",
   control: {
     label: "A pipeline per team",
-    says: "With its own pipeline, a team almost never waits.",
+    description: "With its own pipeline, a team almost never waits.",
     parameters: { teams: 9, own: true },
     expect: differs("waits", { ...expectedWait, by: 45 }),
   },

@@ -12,14 +12,14 @@ const thirdWave = {
 
 const globalAlertIsLate = claim({
   id: "an-alert-on-all-misses-the-first-wave",
-  says: "A global error rate alert misses a config that fails 10% of requests until 40% of customers have it.",
+  description: "A global error rate alert misses a config that fails 10% of requests until 40% of customers have it.",
   experiment: alertScope,
   parameters: { failing: 10, apart: false },
   expect: agrees("reached", { ...thirdWave, within: 1 }),
   label: "One global alert",
   control: {
     label: "Per-wave alert",
-    says: "Measured separately, the first wave reveals the problem within minutes.",
+    description: "Measured separately, the first wave reveals the problem within minutes.",
     parameters: { failing: 10, apart: true },
     expect: differs("reached", { ...thirdWave, by: 30 }),
   },
@@ -35,14 +35,14 @@ const expectedDowntime = { value: 85.7, formula: "10 + 1 + (9% × 30 + 30% × 60
 const stagedRollbackIsSlow = claim({
   id: "a-cure-in-waves",
   scene: rollbackScene,
-  says: "If a bad config is rolled back in waves, the average customer is down for 86 minutes instead of 11.",
+  description: "If a bad config is rolled back in waves, the average customer is down for 86 minutes instead of 11.",
   experiment: rollbackSpeed,
   parameters: { rings: true, wait: 30 },
   expect: agrees("minutes", { ...expectedDowntime, within: 0.5 }),
   label: "Roll back in waves",
   control: {
     label: "Roll back at once",
-    says: "A config that has already baked doesn't need another staged rollout.",
+    description: "A config that has already baked doesn't need another staged rollout.",
     parameters: { rings: false, wait: 30 },
     expect: differs("minutes", { ...expectedDowntime, by: 70 }),
   },
@@ -54,14 +54,15 @@ const stagedRollbackIsSlow = claim({
 
 const pairwiseTesting = claim({
   id: "eight-runs-for-twenty-switches",
-  says: "Eight test runs find every bug that depends on two of twenty flags. Testing each flag alone misses a quarter of them.",
+  description:
+    "Eight test runs find every bug that depends on two of twenty flags. Testing each flag alone misses a quarter of them.",
   experiment: flagTests,
   parameters: { needs: 2, pairs: true },
   expect: holds("found", { seeds: 1_000 }),
   label: "Eight pairwise runs",
   control: {
     label: "Each flag alone, 21 runs",
-    says: "The 21 runs that test each flag alone never turn on two together.",
+    description: "The 21 runs that test each flag alone never turn on two together.",
     parameters: { needs: 2, pairs: false },
     expect: violated("found", { seeds: 1_000, atLeast: 150 }),
   },
@@ -76,14 +77,14 @@ const driftRate = { value: 95.1, formula: "1 − (1 − 3/365)³⁶⁵", seeds: 
 
 const manualChangesDrift = claim({
   id: "three-changes-a-year-by-hand",
-  says: "After a year with three manual changes per server, 95% of servers differ from the repository.",
+  description: "After a year with three manual changes per server, 95% of servers differ from the repository.",
   experiment: drift,
   parameters: { days: 365, changes: 3 },
   expect: agrees("differ", { ...driftRate, within: 1 }),
   label: "Never reset",
   control: {
     label: "Reset every night",
-    says: "A nightly reset leaves only today's changes.",
+    description: "A nightly reset leaves only today's changes.",
     parameters: { days: 1, changes: 3 },
     expect: differs("differ", { ...driftRate, by: 90 }),
   },
@@ -95,7 +96,8 @@ const manualChangesDrift = claim({
 
 const workIsConstant = claim({
   id: "constant-work-is-calm",
-  says: "If hosts poll for their entire config at a fixed interval, control plane load is the same during a crisis as before it.",
+  description:
+    "If hosts poll for their entire config at a fixed interval, control plane load is the same during a crisis as before it.",
   experiment: constantWork,
   parameters: { constant: true },
   expect: holds("steady", { seeds: 50 }),
@@ -105,7 +107,7 @@ const workIsConstant = claim({
   control: {
     inFigure: "changes pushed",
     label: "Push only changes",
-    says: "Twenty times as many changes mean twenty times as much work, at the worst possible time.",
+    description: "Twenty times as many changes mean twenty times as much work, at the worst possible time.",
     parameters: { constant: false },
     expect: violated("steady", { seeds: 50, atLeast: 50 }),
   },

@@ -7,14 +7,15 @@ const lastEventLost = { value: 10, formula: "1,000 objects × 1% whose latest ev
 
 const drift = claim({
   id: "lost-events-leave-objects-wrong",
-  says: "A controller that only reacts to events and misses 1% of them leaves 1% of its objects in the wrong state.",
+  description:
+    "A controller that only reacts to events and misses 1% of them leaves 1% of its objects in the wrong state.",
   experiment: lostEvents,
   parameters: { resync: false },
   expect: agrees("wrong", { ...lastEventLost, within: 1.5 }),
   label: "React to events",
   control: {
     label: "Also resync",
-    says: "The controller compares every object every ten minutes, so a lost event only delays a change.",
+    description: "The controller compares every object every ten minutes, so a lost event only delays a change.",
     parameters: { resync: true },
     expect: differs("wrong", { ...lastEventLost, by: 9 }),
   },
@@ -28,14 +29,15 @@ const expectedServers = { value: 50, formula: "10 servers × 5 passes before the
 
 const duplicates = claim({
   id: "a-stale-cache-creates-duplicates",
-  says: "A controller that runs every second on a cache that’s five seconds behind creates five times as many servers as it needs.",
+  description:
+    "A controller that runs every second on a cache that’s five seconds behind creates five times as many servers as it needs.",
   experiment: laggingCache,
   parameters: { stableNames: false },
   expect: agrees("created", { ...expectedServers, within: 0.1 }),
   label: "Generated names",
   control: {
     label: "Stable names",
-    says: "Each pass asks for the same names, and the API rejects the ones that already exist.",
+    description: "Each pass asks for the same names, and the API rejects the ones that already exist.",
     parameters: { stableNames: true },
     expect: differs("created", { ...expectedServers, by: 39 }),
   },
@@ -50,14 +52,15 @@ const recreatedInTime = { value: 79.96, formula: "1,000 × (1 − e^(−5 s / 60
 
 const staleDelete = claim({
   id: "a-stale-delete-hits-the-new-object",
-  says: "A controller that deletes by name, five seconds late, destroys the volumes of databases recreated in that time.",
+  description:
+    "A controller that deletes by name, five seconds late, destroys the volumes of databases recreated in that time.",
   experiment: reusedNames,
   parameters: { checkUid: false },
   expect: agrees("destroyed", { ...recreatedInTime, within: 4 }),
   label: "Delete by name",
   control: {
     label: "Delete by name and UID",
-    says: "The API rejects a delete whose UID doesn’t match, so only old volumes are removed.",
+    description: "The API rejects a delete whose UID doesn’t match, so only old volumes are removed.",
     parameters: { checkUid: true },
     expect: differs("destroyed", { ...recreatedInTime, by: 79 }),
   },
@@ -71,14 +74,15 @@ const expectedDeletions = { value: 1_000, formula: "20 per pass × 50 passes", s
 
 const deletionBudget = claim({
   id: "a-deletion-cap-only-slows-the-damage",
-  says: "Given an empty desired state, a controller capped at 20 deletions a minute deletes 1,000 objects in 50 minutes.",
+  description:
+    "Given an empty desired state, a controller capped at 20 deletions a minute deletes 1,000 objects in 50 minutes.",
   experiment: emptyDesiredState,
   parameters: { halt: false },
   expect: agrees("deleted", { ...expectedDeletions, within: 0.1 }),
   label: "Delete up to the limit",
   control: {
     label: "Reject plans over the limit",
-    says: "The controller sees that it would have to delete 4,000 objects, so it deletes none.",
+    description: "The controller sees that it would have to delete 4,000 objects, so it deletes none.",
     parameters: { halt: true },
     expect: differs("deleted", { ...expectedDeletions, by: 999 }),
   },

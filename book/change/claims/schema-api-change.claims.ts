@@ -12,14 +12,15 @@ const bestCaseErrorRate = { value: 25, formula: "∫ x dx up to ½, and ∫ (1 �
 
 const renameAlwaysFails = claim({
   id: "no-good-moment-to-rename",
-  says: "If a column is renamed during a rollout, a quarter of requests fail, even with the best possible timing.",
+  description:
+    "If a column is renamed during a rollout, a quarter of requests fail, even with the best possible timing.",
   experiment: renamedColumn,
   parameters: { moment: 50, both: false },
   expect: agrees("failed", { ...bestCaseErrorRate, within: 1 }),
   label: "Rename in place",
   control: {
     label: "Keep both columns",
-    says: "With both columns, both versions work.",
+    description: "With both columns, both versions work.",
     parameters: { moment: 50, both: true },
     expect: differs("failed", { ...bestCaseErrorRate, by: 20 }),
   },
@@ -33,14 +34,14 @@ const renameAlwaysFails = claim({
 const ddlBlocksQueries = claim({
   id: "a-quick-change-blocks-a-table",
   scene: lockQueueScene,
-  says: "A 10 ms schema change blocks every query for 25 seconds if it has to wait for a report.",
+  description: "A 10 ms schema change blocks every query for 25 seconds if it has to wait for a report.",
   experiment: lockQueue,
   parameters: { report: 30, givesUp: false },
   expect: violated("answers", { seeds: 100, atLeast: 100 }),
   label: "No lock timeout",
   control: {
     label: "0.5 s lock timeout",
-    says: "The change gives up after half a second, so no other query waits longer than that.",
+    description: "The change gives up after half a second, so no other query waits longer than that.",
     parameters: { report: 30, givesUp: true },
     expect: holds("answers", { seeds: 100 }),
   },
@@ -65,14 +66,14 @@ const staleRows = {
 
 const earlyBackfill = claim({
   id: "copying-early-leaves-old-values",
-  says: "If you backfill while some instances still write only the old column, one row in eight ends up wrong.",
+  description: "If you backfill while some instances still write only the old column, one row in eight ends up wrong.",
   experiment: backfillDuringRollout,
   parameters: { begins: 0 },
   expect: agrees("wrong", { ...staleRows, within: 15 }),
   label: "Backfill during the rollout",
   control: {
     label: "Backfill after the rollout",
-    says: "Once every instance writes both columns, backfilled rows stay correct.",
+    description: "Once every instance writes both columns, backfilled rows stay correct.",
     parameters: { begins: 10 },
     expect: differs("wrong", { ...staleRows, by: 1_200 }),
   },
@@ -86,14 +87,14 @@ const expectedErrorRate = { value: 16.7, formula: "∫ x (1 − x) dx = 1/6", se
 
 const simultaneousRelease = claim({
   id: "released-together-is-not-at-once",
-  says: "If two services are released at the same time, one call in six fails until both rollouts finish.",
+  description: "If two services are released at the same time, one call in six fails until both rollouts finish.",
   experiment: releasedTogether,
   parameters: { lead: 0 },
   expect: agrees("failed", { ...expectedErrorRate, within: 1 }),
   label: "Both at the same time",
   control: {
     label: "Reader first",
-    says: "Writers start sending the field only after every reader understands it.",
+    description: "Writers start sending the field only after every reader understands it.",
     parameters: { lead: 10 },
     expect: differs("failed", { ...expectedErrorRate, by: 15 }),
   },

@@ -155,7 +155,7 @@ export const rollbackSpeed: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: 0, to: values.detectedAt, label: "cause unknown" }],
-      says: describeDowntime(computeMeanDowntime(unhealthy)),
+      description: describeDowntime(computeMeanDowntime(unhealthy)),
     };
   },
 });
@@ -183,7 +183,7 @@ export const flagTests: AnyExperiment = defineExperiment({
     needs: integer("flags the bug depends on", { min: 1, max: 5, default: 2 }, "Each must have a particular value."),
     pairs: flag("pairwise test runs", true, "Off: 21 runs, one with all flags off and one for each flag alone."),
   },
-  properties: { found: { says: "A test run triggers the bug." } },
+  properties: { found: { description: "A test run triggers the bug." } },
   metrics: { runs: { label: "test runs", unit: "", digits: 0 } },
   run({ needs: flagsInvolved, pairs }, seed) {
     const random = keyedRandom(seed);
@@ -192,11 +192,11 @@ export const flagTests: AnyExperiment = defineExperiment({
       trigger.set(random.below(flagCount, 1, draw), random.below(2, 2, draw));
     const tests = pairs ? pairwiseTests : singleFlagTests;
     const firstHit = tests.findIndex((test) => [...trigger].every(([flagIndex, value]) => test[flagIndex] === value));
-    const says = firstHit < 0 ? "No test run triggers the bug." : `Test run ${firstHit + 1} triggers the bug.`;
+    const message = firstHit < 0 ? "No test run triggers the bug." : `Test run ${firstHit + 1} triggers the bug.`;
     const hash = new RunningHash();
     for (const value of [firstHit + 1, ...[...trigger].flat()]) hash.add(value);
     return {
-      verdicts: { found: { verdict: firstHit < 0 ? "violated" : "holds", says } },
+      verdicts: { found: { verdict: firstHit < 0 ? "violated" : "holds", message } },
       metrics: { runs: tests.length },
       traceHash: hash.digest(),
       events: tests.length,
@@ -216,7 +216,7 @@ export const flagTests: AnyExperiment = defineExperiment({
           points: tests.map((test, index) => ({ x: index + 1, y: test.filter((value) => value === 1).length })),
         },
       ],
-      says: `${tests.length} test runs.`,
+      description: `${tests.length} test runs.`,
     };
   },
 });

@@ -30,13 +30,13 @@ export const constantWork = defineGraphExperiment({
       "How much the change rate increases during the crisis.",
     ),
   },
-  properties: { steady: { says: "Control plane load rises by at most 10% during the crisis." } },
+  properties: { steady: { description: "Control plane load rises by at most 10% during the crisis." } },
   metrics: {
     calmBusy: { label: "busy servers, normal", unit: "", digits: 2 },
     crisisBusy: { label: "busy servers, crisis", unit: "", digits: 2 },
   },
   graph: ({ constant, hosts, calm: normalRate, factor }): ServiceGraph => {
-    const crisis = { at: seconds(crisisStart), until: seconds(crisisEnd), says: "everything changes" };
+    const crisis = { at: seconds(crisisStart), until: seconds(crisisEnd), description: "everything changes" };
     const control = {
       instances: 1,
       concurrency: 1_000_000,
@@ -75,11 +75,11 @@ export const constantWork = defineGraphExperiment({
     };
     const normalLoad = mean(5, crisisStart);
     const crisisLoad = mean(crisisStart + 1, crisisEnd);
-    const says = `${threeDigits(normalLoad)} control plane servers are busy in normal operation, and ${threeDigits(crisisLoad)} during the crisis.`;
+    const message = `${threeDigits(normalLoad)} control plane servers are busy in normal operation, and ${threeDigits(crisisLoad)} during the crisis.`;
     return {
-      verdicts: { steady: { verdict: crisisLoad <= normalLoad * 1.1 ? "holds" : "violated", says } },
+      verdicts: { steady: { verdict: crisisLoad <= normalLoad * 1.1 ? "holds" : "violated", message } },
       metrics: { calmBusy: normalLoad, crisisBusy: crisisLoad },
-      says,
+      description: message,
     };
   },
 });

@@ -100,7 +100,7 @@ export const deviceAlerts = defineGraphExperiment({
   leavesOut:
     "The outbox and the job table are one queue. The database runs two writes at once, with no locks or vacuuming. Retries don't back off.",
   parameters,
-  properties: { "on-time": { says: "Every customer whose URL works gets each alert within two minutes." } },
+  properties: { "on-time": { description: "Every customer whose URL works gets each alert within two minutes." } },
   metrics: {
     wait: { label: "longest wait at a working URL", unit: "min", digits: 1 },
     database: { label: "peak database utilization", unit: "%", digits: 0 },
@@ -109,11 +109,11 @@ export const deviceAlerts = defineGraphExperiment({
   findings({ incident }, run) {
     const working = run.queues!.filter(({ to }) => incident === "burst" || to === "other-jobs");
     const wait = Math.max(...working.map(({ maxLag }) => maxLag)) / seconds(60);
-    const says = `The longest wait at a working URL is ${wait.toFixed(1)} minutes.`;
+    const message = `The longest wait at a working URL is ${wait.toFixed(1)} minutes.`;
     return {
-      verdicts: { "on-time": { verdict: wait <= objectiveMinutes ? "holds" : "violated", says } },
+      verdicts: { "on-time": { verdict: wait <= objectiveMinutes ? "holds" : "violated", message } },
       metrics: { wait, database: 100 * Math.max(...run.services["database"]!.use.utilisation) },
-      says,
+      description: message,
     };
   },
 });

@@ -145,7 +145,7 @@ function runLockQueue(values: LockValues, seed: number, record?: Recorder): RunR
   const hash = new RunningHash();
   for (const count of [lost, ...completions]) hash.add(count);
   return {
-    verdicts: { answers: { verdict: lost === 0 ? "holds" : "violated", says: describeTimeouts(lost, values) } },
+    verdicts: { answers: { verdict: lost === 0 ? "holds" : "violated", message: describeTimeouts(lost, values) } },
     metrics: { lost },
     traceHash: hash.digest(),
     events: queriesPerSecond * durationSeconds,
@@ -172,7 +172,7 @@ export const lockQueue: AnyExperiment = defineExperiment({
       "A query fails if it waits longer than this.",
     ),
   },
-  properties: { answers: { says: "Every query completes before its timeout." } },
+  properties: { answers: { description: "Every query completes before its timeout." } },
   metrics: { lost: { label: "timed-out queries", unit: "", digits: 0 } },
   run: (values, seed) => runLockQueue(values, seed),
   record: runLockQueue,
@@ -195,7 +195,7 @@ export const lockQueue: AnyExperiment = defineExperiment({
       spans: [
         { from: reportStart, to: Math.max(reportStart + values.report, reportStart + 1), label: "report running" },
       ],
-      says: describeTimeouts(lost, values),
+      description: describeTimeouts(lost, values),
     };
   },
 });

@@ -14,7 +14,7 @@ function computeRollbackRate(batch: number, bad: number): number {
 const largeBatchesFail = claim({
   id: "large-batches-fail",
   scene: batchScene,
-  says: "If one change in fifty is bad, a third of twenty-change deployments are rolled back.",
+  description: "If one change in fifty is bad, a third of twenty-change deployments are rolled back.",
   experiment: batchSize,
   parameters: { batch: 20, failPercent: 2 },
   expect: agrees("failed", { value: computeRollbackRate(20, 0.02), formula: "1 − 0.98²⁰", within: 2, seeds: 100 }),
@@ -23,7 +23,7 @@ const largeBatchesFail = claim({
   control: {
     inFigure: "one at a time",
     label: "One at a time",
-    says: "Deployed one at a time, only the bad changes are rolled back: one deployment in fifty.",
+    description: "Deployed one at a time, only the bad changes are rolled back: one deployment in fifty.",
     parameters: { batch: 1, failPercent: 2 },
     expect: differs("failed", { value: computeRollbackRate(20, 0.02), formula: "1 − 0.98²⁰", by: 25, seeds: 100 }),
   },
@@ -36,7 +36,8 @@ const largeBatchesFail = claim({
 
 const smallBatchesAreFaster = claim({
   id: "small-batches-are-faster",
-  says: "At ten changes per day, the average change is live within a day with batches of five, but not with batches of twenty.",
+  description:
+    "At ten changes per day, the average change is live within a day with batches of five, but not with batches of twenty.",
   experiment: batchSize,
   parameters: { batch: 5 },
   expect: holds("withinADay", { seeds: 100 }),
@@ -45,7 +46,8 @@ const smallBatchesAreFaster = claim({
   control: {
     inFigure: "twenty at a time",
     label: "Twenty at a time",
-    says: "A change waits for nineteen others. One deployment in three fails, and then the team has to check all twenty.",
+    description:
+      "A change waits for nineteen others. One deployment in three fails, and then the team has to check all twenty.",
     parameters: { batch: 20 },
     expect: violated("withinADay", { seeds: 100, atLeast: 100 }),
   },
@@ -60,14 +62,15 @@ const noDifference = { value: 0, formula: "deployment frequency has no effect on
 
 const surveyIsConfounded = claim({
   id: "frequent-and-safe-without-a-cause",
-  says: "The teams that deploy most can have a third the failure rate of those that deploy least, even if deployment frequency has no effect.",
+  description:
+    "The teams that deploy most can have a third the failure rate of those that deploy least, even if deployment frequency has no effect.",
   experiment: commonCause,
   parameters: { common: 100 },
   expect: differs("gap", { ...noDifference, by: 10 }),
   label: "Some systems are easier",
   control: {
     label: "All systems are alike",
-    says: "Without a common cause, both groups fail equally often.",
+    description: "Without a common cause, both groups fail equally often.",
     parameters: { common: 0 },
     expect: agrees("gap", { ...noDifference, within: 0.5 }),
   },
@@ -79,14 +82,15 @@ const surveyIsConfounded = claim({
 
 const monthlyRatesAreNoisy = claim({
   id: "ten-deployments-say-nothing",
-  says: "With a 10% failure rate and ten deployments a month, six out of ten monthly reports show either no failures or at least double the true rate.",
+  description:
+    "With a 10% failure rate and ten deployments a month, six out of ten monthly reports show either no failures or at least double the true rate.",
   experiment: monthlyReport,
   parameters: { deployments: 10 },
   expect: violated("near", { seeds: 1_000, atLeast: 500 }),
   label: "10 deployments per month",
   control: {
     label: "200 deployments per month",
-    says: "With 200 deployments, the report is close to the true rate every month.",
+    description: "With 200 deployments, the report is close to the true rate every month.",
     parameters: { deployments: 200 },
     expect: holds("near", { seeds: 300 }),
   },

@@ -65,7 +65,8 @@ const littleWarning = claim({
 
 const twentyHardDependencies = claim({
   id: "twenty-hard-dependencies",
-  says: "A service with twenty hard dependencies, each up 99.9% of the time, is up 98.0% of the time. That's 14.3 hours of downtime in a 30-day month.",
+  description:
+    "A service with twenty hard dependencies, each up 99.9% of the time, is up 98.0% of the time. That's 14.3 hours of downtime in a 30-day month.",
   experiment: dependencyAvailability,
   parameters: { dependencies },
   expect: agrees("availability", { value: allHard, formula: "0.999^20", within: tolerance, seeds }),
@@ -74,7 +75,7 @@ const twentyHardDependencies = claim({
   control: {
     inFigure: "with one dependency",
     label: "One dependency",
-    says: "With one dependency, the service is as available as that dependency: 99.9%.",
+    description: "With one dependency, the service is as available as that dependency: 99.9%.",
     parameters: { dependencies: 1 },
     expect: differs("availability", { value: allHard, formula: "0.999^20", by: 1, seeds }),
   },
@@ -94,7 +95,8 @@ const twentyHardDependencies = claim({
 
 const perfectStore = claim({
   id: "perfect-store",
-  says: "If one of the twenty dependencies, the data store, never fails, the service is up 98.1% of the time instead of 98.0%. The other nineteen dominate.",
+  description:
+    "If one of the twenty dependencies, the data store, never fails, the service is up 98.1% of the time instead of 98.0%. The other nineteen dominate.",
   experiment: dependencyAvailability,
   parameters: { dependencies, perfectStore: true },
   expect: agrees("availability", { value: storePerfect, formula: "0.999^19", within: tolerance, seeds }),
@@ -103,7 +105,8 @@ const perfectStore = claim({
   control: {
     inFigure: "with fallbacks",
     label: "Fallbacks for the others",
-    says: "Leave the store at 99.9% and give the other nineteen a fallback, and the service is up 99.9% of the time.",
+    description:
+      "Leave the store at 99.9% and give the other nineteen a fallback, and the service is up 99.9% of the time.",
     parameters: { dependencies, soft: dependencies - 1 },
     expect: differs("availability", { value: storePerfect, formula: "0.999^19", by: 1, seeds }),
   },
@@ -117,7 +120,8 @@ const perfectStore = claim({
 
 const softDependencies = claim({
   id: "soft-dependencies",
-  says: "Fallbacks for ten of the twenty dependencies cut downtime in half: the service is up 99.0% of the time and down for 7.2 hours a month.",
+  description:
+    "Fallbacks for ten of the twenty dependencies cut downtime in half: the service is up 99.0% of the time and down for 7.2 hours a month.",
   experiment: dependencyAvailability,
   parameters: { dependencies, soft },
   expect: agrees("availability", { value: halfSoft, formula: "0.999^10", within: tolerance, seeds }),
@@ -126,7 +130,7 @@ const softDependencies = claim({
   control: {
     inFigure: "without fallbacks",
     label: "No fallbacks",
-    says: "Without fallbacks, it's up 98.0% of the time and down for 14.3 hours a month.",
+    description: "Without fallbacks, it's up 98.0% of the time and down for 14.3 hours a month.",
     parameters: { dependencies, soft: 0 },
     expect: differs("availability", { value: halfSoft, formula: "0.999^10", by: 0.5, seeds }),
   },
@@ -140,7 +144,8 @@ const softDependencies = claim({
 
 const correlatedReplicas = claim({
   id: "copies-share-causes",
-  says: "With two replicas of every dependency, the service is up 99.80% of the time instead of 98.0%, if 10% of each replica's downtime has a cause that takes down both.",
+  description:
+    "With two replicas of every dependency, the service is up 99.80% of the time instead of 98.0%, if 10% of each replica's downtime has a cause that takes down both.",
   experiment: dependencyAvailability,
   parameters: { dependencies, copies: 2, commonCause },
   expect: agrees("availability", {
@@ -154,7 +159,8 @@ const correlatedReplicas = claim({
   control: {
     inFigure: "nothing shared",
     label: "Nothing is shared",
-    says: "If the replicas shared nothing at all, availability would be 99.998%, or less than a minute of downtime a month.",
+    description:
+      "If the replicas shared nothing at all, availability would be 99.998%, or less than a minute of downtime a month.",
     parameters: { dependencies, copies: 2, commonCause: 0 },
     expect: differs("availability", {
       value: replicated,

@@ -6,7 +6,8 @@ import { alertDelayScene } from "../scenes/error-budgets.scene.ts";
 
 const falsePagesAtLowTraffic = claim({
   id: "pages-for-nothing",
-  says: "At 69 requests per hour, the standard alerts page fifteen times a month for a service that uses only half its error budget.",
+  description:
+    "At 69 requests per hour, the standard alerts page fifteen times a month for a service that uses only half its error budget.",
   experiment: alertQuality,
   parameters: { perHour: 69, errorPercent: 50 },
   expect: agrees("pages", {
@@ -20,7 +21,7 @@ const falsePagesAtLowTraffic = claim({
   control: {
     inFigure: "300 per hour",
     label: "300 requests per hour",
-    says: "At 300 requests per hour, one failure is no longer a large fraction, and the alerts stay quiet.",
+    description: "At 300 requests per hour, one failure is no longer a large fraction, and the alerts stay quiet.",
     parameters: { perHour: 300, errorPercent: 50 },
     expect: differs("pages", { value: 15.4, formula: "at 69 per hour", by: 14, seeds: 60 }),
   },
@@ -32,7 +33,8 @@ const falsePagesAtLowTraffic = claim({
 
 const freezeLimitsOverrun = claim({
   id: "a-freeze-bounds-the-overrun",
-  says: "If deployments stop when the budget runs out, no month uses more than the budget plus the cost of one bad deployment.",
+  description:
+    "If deployments stop when the budget runs out, no month uses more than the budget plus the cost of one bad deployment.",
   experiment: budgetPolicy,
   parameters: { freeze: true },
   expect: holds("bounded", { seeds: 200 }),
@@ -42,7 +44,7 @@ const freezeLimitsOverrun = claim({
   control: {
     inFigure: "without a policy",
     label: "Keep deploying",
-    says: "Deployments continue, including the bad ones.",
+    description: "Deployments continue, including the bad ones.",
     parameters: { freeze: false },
     expect: violated("bounded", { seeds: 200, atLeast: 100 }),
   },
@@ -56,14 +58,14 @@ const expectedPages = { value: 675.8, formula: "720 hours × P(more than 2 of 20
 
 const thresholdAlertIsNoisy = claim({
   id: "one-percent-wakes-somebody-every-hour",
-  says: "An alert on a 1% error rate pages almost 700 times in a month when the service met its SLO.",
+  description: "An alert on a 1% error rate pages almost 700 times in a month when the service met its SLO.",
   experiment: alertRules,
   parameters: { rule: "one-percent", hiccup: 3 },
   expect: agrees("pages", { ...expectedPages, within: 3 }),
   label: "Error rate above 1%",
   control: {
     label: "Burn rate alerts",
-    says: "One bad minute per hour burns the budget slowly, and the alert stays quiet.",
+    description: "One bad minute per hour burns the budget slowly, and the alert stays quiet.",
     parameters: { rule: "burn-rates", hiccup: 3 },
     expect: differs("pages", { ...expectedPages, by: 600 }),
   },
@@ -79,14 +81,15 @@ const fullOutage = { value: 55, formula: "the whole outage", seeds: 30 } as cons
 const delayedAlertMissesOutage = claim({
   id: "waiting-an-hour-wakes-nobody",
   scene: alertDelayScene,
-  says: "An alert with a one-hour delay stays quiet through a 55-minute outage, which costs more than the monthly budget.",
+  description:
+    "An alert with a one-hour delay stays quiet through a 55-minute outage, which costs more than the monthly budget.",
   experiment: alertRules,
   parameters: { rule: "one-percent", wait: 60, hiccup: 0, outage: 55 },
   expect: agrees("unnoticed", { ...fullOutage, within: 1 }),
   label: "Above 1% for an hour",
   control: {
     label: "Burn rate alerts",
-    says: "The worse the outage, the sooner the on-call engineer is paged.",
+    description: "The worse the outage, the sooner the on-call engineer is paged.",
     parameters: { rule: "burn-rates", hiccup: 0, outage: 55 },
     expect: differs("unnoticed", { ...fullOutage, by: 50 }),
   },
@@ -101,14 +104,15 @@ const noSuccesses = { value: 0, formula: "none of this customer’s requests suc
 
 const averageHidesCustomer = claim({
   id: "one-customer-has-nothing",
-  says: "A service that reports a 99.93% success rate across 2,000 customers may not have served one of them at all.",
+  description:
+    "A service that reports a 99.93% success rate across 2,000 customers may not have served one of them at all.",
   experiment: perCustomerErrors,
   parameters: { together: true },
   expect: agrees("worst", { ...noSuccesses, within: 0.1 }),
   label: "All failures hit one customer",
   control: {
     label: "Failures are spread out",
-    says: "The same number of requests failed, but no customer had more than a few failures.",
+    description: "The same number of requests failed, but no customer had more than a few failures.",
     parameters: { together: false },
     expect: differs("worst", { ...noSuccesses, by: 90 }),
   },

@@ -9,14 +9,15 @@ import {
 
 const outageBehindGreenDashboard = claim({
   id: "devices-are-well-and-nobody-gets-in",
-  says: "When a customer's directory is unreachable, no one can log in, even though every access point keeps reporting.",
+  description:
+    "When a customer's directory is unreachable, no one can log in, even though every access point keeps reporting.",
   experiment: managedCloud,
   parameters: { remembers: false },
   expect: violated("letsIn", { seeds: 5, atLeast: 5 }),
   label: "Every login hits the directory",
   control: {
     label: "Sites cache logins",
-    says: "A site admits everyone who has logged in there in the last four days.",
+    description: "A site admits everyone who has logged in there in the last four days.",
     parameters: { remembers: true },
     expect: holds("letsIn", { seeds: 5 }),
   },
@@ -30,14 +31,15 @@ const driftRate = { value: 64, formula: "1 − 0.95²⁰", seeds: 60 } as const;
 
 const commandsGetLost = claim({
   id: "twenty-commands-and-most-are-wrong",
-  says: "After twenty changes that were each sent once, 64% of devices have a wrong setting, even though only 5% are offline at any time.",
+  description:
+    "After twenty changes that were each sent once, 64% of devices have a wrong setting, even though only 5% are offline at any time.",
   experiment: commandsVsDesiredState,
   parameters: { changes: 20, compares: false },
   expect: agrees("wrong", { ...driftRate, within: 2 }),
   label: "Send each change once",
   control: {
     label: "Sync on reconnect",
-    says: "A reconnecting device compares its config with the desired state.",
+    description: "A reconnecting device compares its config with the desired state.",
     parameters: { changes: 20, compares: true },
     expect: differs("wrong", { ...driftRate, by: 55 }),
   },
@@ -52,14 +54,15 @@ const allLockedOut = { value: 100, formula: "three days is more than 24 hours", 
 
 const loginCacheExpires = claim({
   id: "remembered-until-monday",
-  says: "A site that caches logins for 24 hours admits no one on a Monday when the login servers are unreachable.",
+  description:
+    "A site that caches logins for 24 hours admits no one on a Monday when the login servers are unreachable.",
   experiment: cachedLogins,
   parameters: { hours: 24, days: 3 },
   expect: agrees("out", { ...allLockedOut, within: 0.1 }),
   label: "Cache for 24 hours",
   control: {
     label: "Cache for 96 hours",
-    says: "A site that caches logins for four days still has Friday's.",
+    description: "A site that caches logins for four days still has Friday's.",
     parameters: { hours: 96, days: 3 },
     expect: differs("out", { ...allLockedOut, by: 95 }),
   },
@@ -73,14 +76,15 @@ const overlapRate = { value: 17.4, formula: "1 − (50 / 55)²", seeds: 60 } as 
 
 const overlappingRestarts = claim({
   id: "neighbours-restart-together",
-  says: "If access points restart at random times within an hour, 17% of rooms with two of them lose coverage for a while.",
+  description:
+    "If access points restart at random times within an hour, 17% of rooms with two of them lose coverage for a while.",
   experiment: restartingNeighbors,
   parameters: { halves: false, minutes: 5 },
   expect: agrees("dark", { ...overlapRate, within: 1 }),
   label: "At random times",
   control: {
     label: "One half, then the other",
-    says: "Neighbors are in different halves, and the second half starts after the first has finished.",
+    description: "Neighbors are in different halves, and the second half starts after the first has finished.",
     parameters: { halves: true, minutes: 5 },
     expect: differs("dark", { ...overlapRate, by: 15 }),
   },

@@ -33,7 +33,8 @@ const leavesOut = "All devices share one front door.";
 const shortQueueSpeedsRecovery = claim({
   id: "short-queue-brings-the-fleet-back",
   scene: reconnectScene,
-  says: "After an outage, 2,000 devices reconnect almost as fast as the cloud can accept them (within 10% plus one timeout) if a full queue drains in half their timeout. If it takes four timeouts, most never reconnect, even though the cloud is healthy.",
+  description:
+    "After an outage, 2,000 devices reconnect almost as fast as the cloud can accept them (within 10% plus one timeout) if a full queue drains in half their timeout. If it takes four timeouts, most never reconnect, even though the cloud is healthy.",
   experiment: reconnectStorm,
   parameters: { ...smallFleet, queueSeconds: 5 },
   expect: holds("nearIdeal", { seeds: 30 }),
@@ -42,7 +43,7 @@ const shortQueueSpeedsRecovery = claim({
   control: {
     inFigure: "40 s queue",
     label: "A 40 s queue",
-    says: "The front door is busy with devices that have already timed out.",
+    description: "The front door is busy with devices that have already timed out.",
     parameters: { ...smallFleet, queueSeconds: 40 },
     expect: violated("nearIdeal", { seeds: 30, atLeast: 30 }),
   },
@@ -55,7 +56,8 @@ const shortQueueSpeedsRecovery = claim({
 
 const defaultBackoffIsSlow = claim({
   id: "standard-back-off-takes-forty-minutes",
-  says: "With TR-369's default backoff, 99% of a fleet takes 40 minutes to reconnect after a 30-minute outage, even though the cloud could handle it in 200 s.",
+  description:
+    "With TR-369's default backoff, 99% of a fleet takes 40 minutes to reconnect after a 30-minute outage, even though the cloud could handle it in 200 s.",
   experiment: reconnectStorm,
   parameters: { ...halfHourOutage, policy: "tr-369", queueSeconds: 40 },
   expect: agrees("secondsTo99", {
@@ -69,7 +71,7 @@ const defaultBackoffIsSlow = claim({
   control: {
     inFigure: "full jitter",
     label: "Capped at 5 minutes",
-    says: "The delays are just as random, but shorter.",
+    description: "The delays are just as random, but shorter.",
     parameters: { ...halfHourOutage, policy: "full-jitter", queueSeconds: 5 },
     expect: differs("secondsTo99", { value: 2_420, formula: "with TR-369 backoff", by: 1_900, seeds: 30 }),
   },
@@ -82,7 +84,8 @@ const defaultBackoffIsSlow = claim({
 
 const jitterSpreads = claim({
   id: "jitter-spreads-a-wave",
-  says: "With full jitter over 100 s, ten thousand retries arrive at 100 per second. Without jitter, they all arrive in the same second.",
+  description:
+    "With full jitter over 100 s, ten thousand retries arrive at 100 per second. Without jitter, they all arrive in the same second.",
   experiment: retryJitter,
   parameters: { jitter: "full", devices: 10_000, spanSeconds: 100 },
   expect: holds("spread", { seeds: 50 }),
@@ -91,7 +94,7 @@ const jitterSpreads = claim({
   control: {
     inFigure: "no jitter",
     label: "Fixed delay",
-    says: "They all wait the same amount of time, so they all retry together.",
+    description: "They all wait the same amount of time, so they all retry together.",
     parameters: { jitter: "none", devices: 10_000, spanSeconds: 100 },
     expect: violated("spread", { seeds: 50, atLeast: 50 }),
   },
@@ -102,7 +105,8 @@ const jitterSpreads = claim({
 
 const renewalAtHalfLife = claim({
   id: "half-a-lifetime-of-grace",
-  says: "If tokens are valid for 60 minutes and are renewed halfway through, no device is disconnected when the issuer is unreachable for 28 minutes.",
+  description:
+    "If tokens are valid for 60 minutes and are renewed halfway through, no device is disconnected when the issuer is unreachable for 28 minutes.",
   experiment: credentialPartition,
   parameters: { partitionMinutes: 28, renewAt: 50 },
   expect: holds("noImpact", { seeds: 50 }),
@@ -112,7 +116,8 @@ const renewalAtHalfLife = claim({
   control: {
     inFigure: "renewed late",
     label: "Renew at 90%",
-    says: "If tokens are renewed at 90% of their lifetime, the first devices are disconnected after six minutes.",
+    description:
+      "If tokens are renewed at 90% of their lifetime, the first devices are disconnected after six minutes.",
     parameters: { partitionMinutes: 28, renewAt: 90 },
     expect: violated("noImpact", { seeds: 50, atLeast: 50 }),
   },
@@ -126,7 +131,8 @@ const renewalAtHalfLife = claim({
 
 const certificatesExpireTogether = claim({
   id: "certificates-of-one-day",
-  says: "Certificates issued on the same day expire together. If renewal is broken and isn't attempted until the last day, 100% of the fleet goes offline.",
+  description:
+    "Certificates issued on the same day expire together. If renewal is broken and isn't attempted until the last day, 100% of the fleet goes offline.",
   experiment: certificateCliff,
   parameters: { issuedWithinDays: 0, leadDays: 0 },
   expect: agrees("peakExpired", { value: 100, formula: "all expire before the fix", within: 0.5, seeds: 30 }),
@@ -135,7 +141,7 @@ const certificatesExpireTogether = claim({
   control: {
     inFigure: "staggered and renewed early",
     label: "Staggered and renewed early",
-    says: "An engineer notices the first failures while almost all certificates are still valid.",
+    description: "An engineer notices the first failures while almost all certificates are still valid.",
     parameters: { issuedWithinDays: 300, leadDays: 30 },
     expect: differs("peakExpired", { value: 100, formula: "all at once", by: 95, seeds: 30 }),
   },
@@ -148,7 +154,8 @@ const certificatesExpireTogether = claim({
 
 const firstWaveSize = claim({
   id: "two-hundred-and-ninety-nine-first",
-  says: "For a 95% chance of catching a bug that affects 1% of devices, the first wave of a rollout needs 299 devices.",
+  description:
+    "For a 95% chance of catching a bug that affects 1% of devices, the first wave of a rollout needs 299 devices.",
   experiment: rolloutWaves,
   parameters: {
     devices: 299,
@@ -165,7 +172,7 @@ const firstWaveSize = claim({
   control: {
     inFigure: "first wave of 20",
     label: "20 devices first",
-    says: "Four times out of five, none of the 20 fails, and the rollout continues.",
+    description: "Four times out of five, none of the 20 fails, and the rollout continues.",
     parameters: { devices: 100, firstWave: 20, waveMinutes: 1, detectionMinutes: 0, soakMinutes: 0, haltAt: 0 },
     expect: differs("caughtInFirst", { value: detectionProbability(299), formula: "1 − 0.99²⁹⁹", by: 60, seeds: 400 }),
   },

@@ -13,7 +13,8 @@ const dropPercent = (1 - bufferSize / waitSeconds / rate) * 100;
 
 const omittedRequests = claim({
   id: "tester-that-waits-sees-nothing",
-  says: "A load test that sends requests on schedule detects a 10 s stall. One that waits for each response doesn't, even at p99.",
+  description:
+    "A load test that sends requests on schedule detects a 10 s stall. One that waits for each response doesn't, even at p99.",
   experiment: coordinatedOmission,
   parameters: { waits: false, stopSeconds: 10 },
   expect: holds("seen", { seeds: 1 }),
@@ -22,7 +23,7 @@ const omittedRequests = claim({
   control: {
     inFigure: "closed loop",
     label: "Wait for each response",
-    says: "During the stall, it sends one request instead of a thousand, and reports a p99 of 1 ms.",
+    description: "During the stall, it sends one request instead of a thousand, and reports a p99 of 1 ms.",
     parameters: { waits: true, stopSeconds: 10 },
     expect: violated("seen", { seeds: 1 }),
   },
@@ -35,7 +36,8 @@ const omittedRequests = claim({
 
 const tailSamplerFull = claim({
   id: "tail-sampler-overflows",
-  says: "A sampler that buffers 5,000 traces for 30 s each drops a sixth of 200 traces per second without examining them.",
+  description:
+    "A sampler that buffers 5,000 traces for 30 s each drops a sixth of 200 traces per second without examining them.",
   experiment: traceSampling,
   parameters: { rate, room: bufferSize, waitSeconds },
   expect: agrees("lost", {
@@ -49,7 +51,7 @@ const tailSamplerFull = claim({
   control: {
     inFigure: "150 per second",
     label: "150 traces per second",
-    says: "The sampler holds 4,500 traces on average, and the buffer has room for 5,000.",
+    description: "The sampler holds 4,500 traces on average, and the buffer has room for 5,000.",
     parameters: { rate: 150, room: bufferSize, waitSeconds },
     expect: differs("lost", { value: dropPercent, formula: "at 200/s", by: 10, seeds: 40 }),
   },
@@ -68,7 +70,8 @@ function missProbability(sampleRate: number): number {
 
 const headSamplerMisses = claim({
   id: "head-sampler-misses",
-  says: "If you sample 1% of traces, nine out of ten incidents with ten failed requests leave no trace of a failure.",
+  description:
+    "If you sample 1% of traces, nine out of ten incidents with ten failed requests leave no trace of a failure.",
   experiment: headSampling,
   parameters: { keptPercent: 1, errors: 10 },
   expect: agrees("missed", { value: missProbability(0.01), formula: "0.99¹⁰", within: 1, seeds: 60 }),
@@ -77,7 +80,7 @@ const headSamplerMisses = claim({
   control: {
     inFigure: "50% sampled",
     label: "Sample 50%",
-    says: "If you sample half of all traces, only one such incident in a thousand leaves no trace of a failure.",
+    description: "If you sample half of all traces, only one such incident in a thousand leaves no trace of a failure.",
     parameters: { keptPercent: 50, errors: 10 },
     expect: differs("missed", { value: missProbability(0.01), formula: "0.99¹⁰", by: 85, seeds: 60 }),
   },
@@ -89,7 +92,8 @@ const headSamplerMisses = claim({
 
 const leadTimeStart = claim({
   id: "lead-time-needs-the-authors-clock",
-  says: "Lead time is accurate if you measure from the pull request's first commit. Measuring from the squashed commit leaves out code review.",
+  description:
+    "Lead time is accurate if you measure from the pull request's first commit. Measuring from the squashed commit leaves out code review.",
   experiment: leadTimeClock,
   parameters: { from: "author", squash: true },
   expect: holds("honest", { seeds: 50 }),
@@ -99,7 +103,8 @@ const leadTimeStart = claim({
   control: {
     inFigure: "from the squashed commit",
     label: "From the squashed commit",
-    says: "A squashed commit carries the time of the merge, even as its author date, so the metric leaves out two days of review.",
+    description:
+      "A squashed commit carries the time of the merge, even as its author date, so the metric leaves out two days of review.",
     parameters: { from: "commit", squash: true },
     expect: violated("honest", { seeds: 50, atLeast: 50 }),
   },
@@ -110,14 +115,15 @@ const leadTimeStart = claim({
 
 const averagedPercentiles = claim({
   id: "half-are-slower-than-the-dashboard-says",
-  says: "If 5 minutes out of 30 are a traffic spike, nearly half of all responses are slower than the average of the per-minute p99s.",
+  description:
+    "If 5 minutes out of 30 are a traffic spike, nearly half of all responses are slower than the average of the per-minute p99s.",
   experiment: meanOfPercentiles,
   parameters: { rush: 5, together: false },
   expect: violated("honest", { seeds: 10, atLeast: 10 }),
   label: "Average the percentiles",
   control: {
     label: "Pool all requests",
-    says: "A percentile computed over all requests is correct.",
+    description: "A percentile computed over all requests is correct.",
     parameters: { rush: 5, together: true },
     expect: holds("honest", { seeds: 10 }),
   },
@@ -133,14 +139,15 @@ const dilutedFault = { value: 1.12, formula: "(50% + 79 × 0.5%) / 80", seeds: 1
 
 const hiddenCombination = claim({
   id: "one-field-hides-the-fault",
-  says: "A bug that fails half the requests from one combination shows up as a 1% error rate on a graph by firmware.",
+  description:
+    "A bug that fails half the requests from one combination shows up as a 1% error rate on a graph by firmware.",
   experiment: oneCombination,
   parameters: { fields: 1 },
   expect: agrees("failing", { ...dilutedFault, within: 0.1 }),
   label: "Group by firmware",
   control: {
     label: "Firmware, model, and region",
-    says: "Grouping by all three fields makes the bug stand out.",
+    description: "Grouping by all three fields makes the bug stand out.",
     parameters: { fields: 3 },
     expect: differs("failing", { ...dilutedFault, by: 40 }),
   },

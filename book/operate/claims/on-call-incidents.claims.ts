@@ -10,14 +10,15 @@ const expectedMissedPages = {
 
 const correlatedMissedPages = claim({
   id: "a-second-phone-on-the-same-network",
-  says: "If half the reasons for missing a page affect both on-call engineers, they both miss 26 pages in 1,000, not 2 or 3.",
+  description:
+    "If half the reasons for missing a page affect both on-call engineers, they both miss 26 pages in 1,000, not 2 or 3.",
   experiment: missedPages,
   parameters: { people: 2, shared: 50 },
   expect: agrees("unheard", { ...expectedMissedPages, within: 2 }),
   label: "On the same network",
   control: {
     label: "Nothing in common",
-    says: "Two phones that fail independently are rarely unreachable at the same time.",
+    description: "Two phones that fail independently are rarely unreachable at the same time.",
     parameters: { people: 2, shared: 0 },
     expect: differs("unheard", { ...expectedMissedPages, by: 20 }),
   },
@@ -36,14 +37,15 @@ const expectedOutage = {
 
 const rollBackFirst = claim({
   id: "take-the-last-change-back-first",
-  says: "Even if the last change causes only 30% of outages, rolling it back before investigating cuts the average outage from 100 minutes to 80.",
+  description:
+    "Even if the last change causes only 30% of outages, rolling it back before investigating cuts the average outage from 100 minutes to 80.",
   experiment: firstResponse,
   parameters: { fromChange: 30, first: "back" },
   expect: agrees("minutes", { ...expectedOutage, within: 3 }),
   label: "Roll back, then investigate",
   control: {
     label: "Find the cause first",
-    says: "Customers have to wait until an engineer understands the cause.",
+    description: "Customers have to wait until an engineer understands the cause.",
     parameters: { fromChange: 30, first: "cause" },
     expect: differs("minutes", { ...expectedOutage, by: 15 }),
   },
@@ -63,14 +65,15 @@ const rollBackFirst = claim({
 
 const mttrIsNoisy = claim({
   id: "the-mean-hides-the-improvement",
-  says: "With twelve incidents per quarter, mean time to repair often gets worse even though every repair is 25% faster.",
+  description:
+    "With twelve incidents per quarter, mean time to repair often gets worse even though every repair is 25% faster.",
   experiment: repairTimes,
   parameters: { incidents: 12, faster: 25 },
   expect: violated("shows", { seeds: 1_000, atLeast: 250 }),
   label: "12 incidents per quarter",
   control: {
     label: "2,000 incidents per quarter",
-    says: "With 2,000 incidents per quarter, the mean improves every time.",
+    description: "With 2,000 incidents per quarter, the mean improves every time.",
     parameters: { incidents: 2_000, faster: 25 },
     expect: holds("shows", { seeds: 100 }),
   },

@@ -17,14 +17,15 @@ const failuresWithoutGate = {
 const wavesNeedGate = claim({
   id: "waves-that-nobody-watches",
   scene: wavesScene,
-  says: "If no one watches the waves for nine minutes, a bad release fails thousands of requests. With a gate, the same waves fail about a dozen.",
+  description:
+    "If no one watches the waves for nine minutes, a bad release fails thousands of requests. With a gate, the same waves fail about a dozen.",
   experiment: wavesAndGate,
   parameters: { failing: 20, waves: true, gate: false },
   expect: agrees("failed", { ...failuresWithoutGate, within: 100 }),
   label: "Waves without a gate",
   control: {
     label: "Waves with a gate",
-    says: "A gate rolls back the release while only the first wave has it.",
+    description: "A gate rolls back the release while only the first wave has it.",
     parameters: { failing: 20, waves: true, gate: true },
     expect: differs("failed", { ...failuresWithoutGate, by: 3_000 }),
   },
@@ -39,14 +40,14 @@ const missRate = { value: 43.2, formula: "at most 3 failures out of 200, at 2% e
 
 const smallCanaryMisses = claim({
   id: "two-hundred-requests-show-little",
-  says: "A canary that serves 200 requests misses four out of ten releases that double the error rate to 2%.",
+  description: "A canary that serves 200 requests misses four out of ten releases that double the error rate to 2%.",
   experiment: canarySample,
   parameters: { requests: 200, failing: 2 },
   expect: agrees("passed", { ...missRate, within: 4 }),
   label: "200 requests",
   control: {
     label: "2,000 requests",
-    says: "With 2,000 requests, few bad releases get through, and almost no good ones are halted.",
+    description: "With 2,000 requests, few bad releases get through, and almost no good ones are halted.",
     parameters: { requests: 2_000, failing: 2 },
     expect: differs("passed", { ...missRate, by: 30 }),
   },
@@ -69,14 +70,15 @@ const expectedInstances = {
 
 const shortBakeMissesLeak = claim({
   id: "an-hour-does-not-show-a-leak",
-  says: "With a one-hour bake time, a memory leak that crashes instances after six hours reaches most of the fleet.",
+  description:
+    "With a one-hour bake time, a memory leak that crashes instances after six hours reaches most of the fleet.",
   experiment: slowLeak,
   parameters: { watched: 1 },
   expect: agrees("reached", { ...expectedInstances, within: 40 }),
   label: "1-hour bake time",
   control: {
     label: "12-hour bake time",
-    says: "Instances in the first wave crash before the second wave starts.",
+    description: "Instances in the first wave crash before the second wave starts.",
     parameters: { watched: 12 },
     expect: differs("reached", { ...expectedInstances, by: 700 }),
   },
@@ -88,14 +90,14 @@ const shortBakeMissesLeak = claim({
 
 const rollbackCannotReadData = claim({
   id: "going-back-meets-new-data",
-  says: "Rolling back takes the service down completely if only the new version can read the data.",
+  description: "Rolling back takes the service down completely if only the new version can read the data.",
   experiment: rollbackAfterMigration,
   parameters: { data: true, back: true },
   expect: violated("recovers", { seeds: 30, atLeast: 30 }),
   label: "Only the new version can read it",
   control: {
     label: "Both versions can read it",
-    says: "The old version can read what the new one wrote, so the service recovers.",
+    description: "The old version can read what the new one wrote, so the service recovers.",
     parameters: { data: false, back: true },
     expect: holds("recovers", { seeds: 30 }),
   },

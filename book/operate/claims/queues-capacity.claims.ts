@@ -10,14 +10,14 @@ const expectedSpares = {
 
 const headroomGrowsSlowly = claim({
   id: "spare-servers-grow-slowly",
-  says: "A hundred times the load needs only about nine times as many spare servers.",
+  description: "A hundred times the load needs only about nine times as many spare servers.",
   experiment: spareServers,
   parameters: { busy: 1_000, waiting: 1 },
   expect: agrees("spare", { ...expectedSpares, within: 0.5 }),
   label: "1,000 busy servers",
   control: {
     label: "10 busy servers",
-    says: "A small service needs almost as many spare servers as busy ones.",
+    description: "A small service needs almost as many spare servers as busy ones.",
     parameters: { busy: 10, waiting: 1 },
     expect: differs("spare", { ...expectedSpares, by: 60 }),
   },
@@ -33,14 +33,15 @@ const catchUpMinutes = { value: 13, formula: "10 → 12 → 14 → 16 → 18 ser
 
 const saturationHidesDemand = claim({
   id: "a-full-server-hides-the-demand",
-  says: "When demand doubles, an autoscaler targeting 90% utilization takes 13 minutes to catch up, even though a server starts in three.",
+  description:
+    "When demand doubles, an autoscaler targeting 90% utilization takes 13 minutes to catch up, even though a server starts in three.",
   experiment: trafficSpike,
   parameters: { target: 90 },
   expect: agrees("late", { ...catchUpMinutes, within: 0.1 }),
   label: "Target 90% utilization",
   control: {
     label: "Target 50% utilization",
-    says: "Servers at 50% utilization can absorb twice the traffic.",
+    description: "Servers at 50% utilization can absorb twice the traffic.",
     parameters: { target: 50 },
     expect: differs("late", { ...catchUpMinutes, by: 10 }),
   },
@@ -52,14 +53,15 @@ const saturationHidesDemand = claim({
 
 const scaleDownDuringSlowdown = claim({
   id: "idle-because-it-waits",
-  says: "During a 20-minute database slowdown, the autoscaler removes 13 of 15 web servers. When the database recovers, the site is still down.",
+  description:
+    "During a 20-minute database slowdown, the autoscaler removes 13 of 15 web servers. When the database recovers, the site is still down.",
   experiment: scaledDown,
   parameters: { hold: 5, slow: 20 },
   expect: violated("returns", { seeds: 1 }),
   label: "Scale down after 5 minutes",
   control: {
     label: "Scale down after 30 minutes",
-    says: "An autoscaler with a 30-minute stabilization window keeps the servers.",
+    description: "An autoscaler with a 30-minute stabilization window keeps the servers.",
     parameters: { hold: 30, slow: 20 },
     expect: holds("returns", { seeds: 1 }),
   },
@@ -80,14 +82,15 @@ const inflatedFleet = { value: 150, formula: "15 servers × 10 times the request
 
 const scaleUpDuringSlowdown = claim({
   id: "busy-because-it-waits",
-  says: "When the database gets ten times slower, an autoscaler that watches busy threads grows 15 web servers to 150, although traffic hasn't changed.",
+  description:
+    "When the database gets ten times slower, an autoscaler that watches busy threads grows 15 web servers to 150, although traffic hasn't changed.",
   experiment: scaledUp,
   parameters: { signal: "threads", slower: 10 },
   expect: agrees("servers", { ...inflatedFleet, within: 0.5 }),
   label: "Scale on busy threads",
   control: {
     label: "Scale on request rate",
-    says: "Traffic hasn't changed, so an autoscaler that watches the request rate keeps 15 servers.",
+    description: "Traffic hasn't changed, so an autoscaler that watches the request rate keeps 15 servers.",
     parameters: { signal: "requests", slower: 10 },
     expect: differs("servers", { ...inflatedFleet, by: 100 }),
   },

@@ -22,7 +22,7 @@ const tenServers = erlangC(10, 8) / (10 - 8);
 const queueingKnee = claim({
   id: "ninety-percent-busy-waits-nine",
   scene: utilizationScene,
-  says: "At 90% utilization, the average wait is nine times the service time.",
+  description: "At 90% utilization, the average wait is nine times the service time.",
   experiment: utilizationKnee,
   parameters: { load: 90 },
   expect: agrees("wait", { value: predictMeanWait(0.9), formula: "ρ / (1 − ρ)", within: 0.4, seeds: 200 }),
@@ -31,7 +31,7 @@ const queueingKnee = claim({
   control: {
     inFigure: "at 80%",
     label: "80% utilization",
-    says: "At 80% utilization, the wait is less than half as long.",
+    description: "At 80% utilization, the wait is less than half as long.",
     parameters: { load: 80 },
     expect: differs("wait", { value: predictMeanWait(0.9), formula: "ρ / (1 − ρ) at 90%", by: 4, seeds: 60 }),
   },
@@ -44,7 +44,8 @@ const queueingKnee = claim({
 
 const pooledServers = claim({
   id: "one-queue-for-ten",
-  says: "With ten servers at 80% load, the wait is 0.2 times the service time with a shared queue, and 4 times with a queue per server.",
+  description:
+    "With ten servers at 80% load, the wait is 0.2 times the service time with a shared queue, and 4 times with a queue per server.",
   experiment: pooling,
   parameters: { servers: 10, pooled: true, load: 80 },
   expect: agrees("wait", { value: tenServers, formula: "Erlang C: C(10, 8) / (10 − 8)", within: 0.01, seeds: 30 }),
@@ -53,7 +54,7 @@ const pooledServers = claim({
   control: {
     inFigure: "queue per server",
     label: "A queue per server",
-    says: "Some queues are long while other servers sit idle.",
+    description: "Some queues are long while other servers sit idle.",
     parameters: { servers: 10, pooled: false, load: 80 },
     expect: differs("wait", { value: tenServers, formula: "Erlang C", by: 3.5, seeds: 30 }),
   },
@@ -66,7 +67,8 @@ const pooledServers = claim({
 
 const constantServiceHalvesWait = claim({
   id: "steady-work-halves-the-wait",
-  says: "Constant service times halve the wait compared with exponential ones: at 80% load, it's twice the service time.",
+  description:
+    "Constant service times halve the wait compared with exponential ones: at 80% load, it's twice the service time.",
   experiment: varianceTax,
   parameters: { work: "constant", load: 80 },
   expect: agrees("wait", {
@@ -80,7 +82,7 @@ const constantServiceHalvesWait = claim({
   control: {
     inFigure: "a few long ones",
     label: "A few long ones",
-    says: "If one request in ten is very long and the mean stays the same, the wait is five times as long.",
+    description: "If one request in ten is very long and the mean stays the same, the wait is five times as long.",
     parameters: { work: "hyperexponential", load: 80 },
     expect: differs("wait", { value: predictMeanWait(0.8) / 2, formula: "with c² = 0", by: 6, seeds: 100 }),
   },
@@ -92,7 +94,8 @@ const constantServiceHalvesWait = claim({
 
 const littlesLawHolds = claim({
   id: "littles-law-holds",
-  says: "In any run that ends with an empty queue, overloaded or not, the average number of requests in the system equals their rate times their average time in it.",
+  description:
+    "In any run that ends with an empty queue, overloaded or not, the average number of requests in the system equals their rate times their average time in it.",
   experiment: littlesLaw,
   parameters: { load: 130, drained: true },
   expect: holds("identity", { seeds: 100 }),
@@ -102,7 +105,7 @@ const littlesLawHolds = claim({
   control: {
     inFigure: "stopped early",
     label: "Stop midway",
-    says: "If you stop midway, requests still in the system count toward the number but not toward the times.",
+    description: "If you stop midway, requests still in the system count toward the number but not toward the times.",
     parameters: { load: 130, drained: false },
     expect: violated("identity", { seeds: 100, atLeast: 100 }),
   },
@@ -116,7 +119,8 @@ const littlesLawHolds = claim({
 
 const tooManyNodes = claim({
   id: "more-nodes-less-done",
-  says: "If 3% of the work is serial and coordination costs 0.05% per pair of nodes, 100 nodes have higher throughput than 200.",
+  description:
+    "If 3% of the work is serial and coordination costs 0.05% per pair of nodes, 100 nodes have higher throughput than 200.",
   experiment: scalabilityCeiling,
   parameters: { nodes: 100 },
   expect: violated("grows", { seeds: 1 }),
@@ -125,7 +129,7 @@ const tooManyNodes = claim({
   control: {
     inFigure: "without coordination",
     label: "No coordination",
-    says: "Serial work alone caps throughput, but adding nodes never makes it worse.",
+    description: "Serial work alone caps throughput, but adding nodes never makes it worse.",
     parameters: { nodes: 100, coherence: 0 },
     expect: holds("grows", { seeds: 1 }),
     whatever: ["nodes"],

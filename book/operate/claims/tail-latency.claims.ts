@@ -43,7 +43,8 @@ function computeHedgedTail(hedgeDelay: number): number {
 
 const powerOfTwoChoices = claim({
   id: "look-at-two",
-  says: "At 90% load, joining the shorter of two random queues gives a response time of 2.6 times the service time. Joining a random queue gives ten times.",
+  description:
+    "At 90% load, joining the shorter of two random queues gives a response time of 2.6 times the service time. Joining a random queue gives ten times.",
   experiment: twoChoices,
   parameters: { choices: 2, load: 90 },
   expect: agrees("sojourn", {
@@ -57,7 +58,7 @@ const powerOfTwoChoices = claim({
   control: {
     inFigure: "random queue",
     label: "Random",
-    says: "With random assignment, many queues are long while others are empty.",
+    description: "With random assignment, many queues are long while others are empty.",
     // Long queues build up slowly, so a short run would flatter random assignment.
     parameters: { choices: 1, load: 90, seconds: 16 },
     expect: differs("sojourn", { value: computeTwoChoicesTime(0.9), formula: "with two choices", by: 6.5, seeds: 30 }),
@@ -71,7 +72,7 @@ const powerOfTwoChoices = claim({
 const slowestOfHundred = claim({
   id: "slowest-of-a-hundred",
   scene: fanOutScene,
-  says: "If 1% of responses are slow, 63% of pages that need a hundred responses are slow.",
+  description: "If 1% of responses are slow, 63% of pages that need a hundred responses are slow.",
   experiment: fanOutTail,
   parameters: { leaves: 100, slowPercent: 1, needed: 100 },
   expect: agrees("slowShare", { value: anySlowProbability(100, 0.01), formula: "1 − 0.99¹⁰⁰", within: 0.6, seeds: 60 }),
@@ -80,7 +81,7 @@ const slowestOfHundred = claim({
   control: {
     inFigure: "fastest 95",
     label: "Skip the slowest five",
-    says: "A page that skips its five slowest responses is almost always fast.",
+    description: "A page that skips its five slowest responses is almost always fast.",
     parameters: { leaves: 100, slowPercent: 1, needed: 95 },
     expect: differs("slowShare", { value: anySlowProbability(100, 0.01), formula: "1 − 0.99¹⁰⁰", by: 60, seeds: 30 }),
   },
@@ -92,7 +93,7 @@ const slowestOfHundred = claim({
 
 const hedgeCutsTail = claim({
   id: "hedge-cuts-the-tail",
-  says: "Hedging at the p95 costs 5% more requests and cuts the p99.9 from 1.5 s to 68 ms.",
+  description: "Hedging at the p95 costs 5% more requests and cuts the p99.9 from 1.5 s to 68 ms.",
   experiment: hedging,
   parameters: { hedged: true, load: 30 },
   expect: agrees("p999", {
@@ -106,7 +107,7 @@ const hedgeCutsTail = claim({
   control: {
     inFigure: "without hedges",
     label: "No hedging",
-    says: "Without hedging, one request in a thousand waits for a slow response to finish.",
+    description: "Without hedging, one request in a thousand waits for a slow response to finish.",
     parameters: { hedged: false, load: 30 },
     expect: differs("p999", { value: computeHedgedTail(35), formula: "with hedges", by: 1_000, seeds: 30 }),
   },
@@ -118,7 +119,8 @@ const hedgeCutsTail = claim({
 
 const hedgeUnderLoad = claim({
   id: "hedge-under-load",
-  says: "At 70% load, the same hedging takes the service down if the slower attempt isn't canceled: the p99.9 is 18 s.",
+  description:
+    "At 70% load, the same hedging takes the service down if the slower attempt isn't canceled: the p99.9 is 18 s.",
   experiment: hedging,
   parameters: { hedged: true, cancels: false, load: 70 },
   expect: differs("p999", { value: 1_500, formula: "without hedges", by: 10_000, seeds: 30 }),
@@ -127,7 +129,7 @@ const hedgeUnderLoad = claim({
   control: {
     inFigure: "without hedges",
     label: "No hedging",
-    says: "Without hedging, the slowest requests are no worse at this load.",
+    description: "Without hedging, the slowest requests are no worse at this load.",
     parameters: { hedged: false, cancels: false, load: 70 },
     expect: agrees("p999", { value: 1_500, formula: "measured here", within: 30, seeds: 30 }),
   },
@@ -139,14 +141,15 @@ const hedgeUnderLoad = claim({
 
 const staleQueues = claim({
   id: "old-news-is-worse-than-none",
-  says: "Joining the shortest of 101 queues, based on lengths up to 100 ms old, is slower than joining a random queue.",
+  description:
+    "Joining the shortest of 101 queues, based on lengths up to 100 ms old, is slower than joining a random queue.",
   experiment: staleQueueLengths,
   parameters: { looks: 101, age: 100 },
   expect: violated("helps", { seeds: 20, atLeast: 20 }),
   label: "Compare all queues",
   control: {
     label: "Compare two queues",
-    says: "Comparing two random queues helps, even though the information is just as stale.",
+    description: "Comparing two random queues helps, even though the information is just as stale.",
     parameters: { looks: 2, age: 100 },
     expect: holds("helps", { seeds: 20 }),
   },
@@ -158,14 +161,15 @@ const staleQueues = claim({
 
 const fastErrors = claim({
   id: "the-quickest-server-is-broken",
-  says: "At 700 requests/s with least-connections balancing, one broken server out of ten fails three out of four requests.",
+  description:
+    "At 700 requests/s with least-connections balancing, one broken server out of ten fails three out of four requests.",
   experiment: failFastServer,
   parameters: { counts: 1, rate: 700 },
   expect: violated("contained", { seeds: 20, atLeast: 20 }),
   label: "Least connections",
   control: {
     label: "Count errors as load",
-    says: "If an error counts as a second of work, the broken server gets almost no requests.",
+    description: "If an error counts as a second of work, the broken server gets almost no requests.",
     parameters: { counts: 1_000, rate: 700 },
     expect: holds("contained", { seeds: 20 }),
   },
@@ -184,7 +188,7 @@ const fastErrors = claim({
 
 const unevenConnections = claim({
   id: "the-last-server-has-no-devices",
-  says: "After a rolling restart, the last server has no connections and the first has nearly twice its share.",
+  description: "After a rolling restart, the last server has no connections and the first has nearly twice its share.",
   experiment: restarts,
   parameters: { renewed: 0 },
   expect: agrees("last", {
@@ -196,7 +200,7 @@ const unevenConnections = claim({
   label: "Connections stay open",
   control: {
     label: "Connections are recycled",
-    says: "Once every device has reconnected, all servers have about the same number.",
+    description: "Once every device has reconnected, all servers have about the same number.",
     parameters: { renewed: 100 },
     expect: differs("last", {
       value: 0,

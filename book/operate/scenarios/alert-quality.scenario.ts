@@ -85,13 +85,13 @@ export const alertQuality = defineExperiment({
   leavesOut:
     "Errors are independent, but real ones cluster. Tickets aren't counted. Windows are exact sums with no gaps in the data.",
   parameters: alertParameters,
-  properties: { quiet: { says: "No one is paged." } },
+  properties: { quiet: { description: "No one is paged." } },
   metrics: { pages: { label: "pages in 30 days", unit: "", digits: 1 } },
   run(values, seed) {
     const { pages, hash } = countPages(values, seed);
-    const says = `${pages.toFixed(1)} pages in 30 days, even though only ${values.errorPercent}% of the budget is used.`;
+    const message = `${pages.toFixed(1)} pages in 30 days, even though only ${values.errorPercent}% of the budget is used.`;
     return {
-      verdicts: { quiet: { verdict: pages === 0 ? "holds" : "violated", says } },
+      verdicts: { quiet: { verdict: pages === 0 ? "holds" : "violated", message } },
       metrics: { pages },
       traceHash: hash,
       events: values.days * minutesPerDay,
@@ -119,7 +119,7 @@ export const alertQuality = defineExperiment({
         },
       ],
       here: values.perHour,
-      says: `${pages.toFixed(1)} pages in 30 days at ${values.perHour} requests per hour. A real outage with a 10% error rate is detected after ${detection.toFixed(1)} minutes.`,
+      description: `${pages.toFixed(1)} pages in 30 days at ${values.perHour} requests per hour. A real outage with a 10% error rate is detected after ${detection.toFixed(1)} minutes.`,
     };
   },
 });
@@ -173,16 +173,16 @@ export const budgetPolicy = defineExperiment({
   leavesOut:
     "Only deployments use budget, and each month starts with a full one. The freeze also blocks fixes, which a real policy would allow.",
   parameters: policyParameters,
-  properties: { bounded: { says: "The month uses at most the budget plus the cost of one bad deployment." } },
+  properties: { bounded: { description: "The month uses at most the budget plus the cost of one bad deployment." } },
   metrics: {
     used: { label: "budget used", unit: "%", digits: 1 },
     deployed: { label: "deployments", unit: "", digits: 1 },
   },
   run(values, seed) {
     const { used, deployed, hash } = runMonth(values, seed);
-    const says = `${deployed} deployments used ${used.toFixed(0)}% of the budget.`;
+    const message = `${deployed} deployments used ${used.toFixed(0)}% of the budget.`;
     return {
-      verdicts: { bounded: { verdict: used < 100 + values.costPercent ? "holds" : "violated", says } },
+      verdicts: { bounded: { verdict: used < 100 + values.costPercent ? "holds" : "violated", message } },
       metrics: { used, deployed },
       traceHash: hash,
       events: deployed,
@@ -208,7 +208,7 @@ export const budgetPolicy = defineExperiment({
         })),
         { label: "this run", role: "run", points: [{ x: objective.days, y: used }] },
       ],
-      says: `${deployed} deployments used ${used.toFixed(0)}% of the budget.`,
+      description: `${deployed} deployments used ${used.toFixed(0)}% of the budget.`,
     };
   },
 });

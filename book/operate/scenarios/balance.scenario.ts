@@ -59,7 +59,7 @@ export const twoChoices = defineGraphExperiment({
     const sojourn = means.sojourn / serviceTime;
     return {
       metrics: { sojourn },
-      says: `The mean response time is ${threeDigits(sojourn)} service times.`,
+      description: `The mean response time is ${threeDigits(sojourn)} service times.`,
     };
   },
 });
@@ -130,7 +130,7 @@ export const fanOutTail = defineGraphExperiment({
     const { p50, p99 } = run.services["leaf"]!.totals.latency;
     return {
       metrics: { slowShare },
-      says: `${slowShare.toFixed(1)}% of requests wait for a slow response. For a single leaf, p50 is ${timeText(p50)} and p99 is ${timeText(p99)}.`,
+      description: `${slowShare.toFixed(1)}% of requests wait for a slow response. For a single leaf, p50 is ${timeText(p50)} and p99 is ${timeText(p99)}.`,
     };
   },
 });
@@ -205,7 +205,7 @@ export const hedging = defineGraphExperiment({
     const extraLoad = (hedges / requests) * 100;
     return {
       metrics: { p999: latency.p999 / 1_000, more: extraLoad },
-      says: `p99.9 is ${timeText(latency.p999)} and p50 is ${timeText(latency.p50)}, with ${extraLoad.toFixed(1)}% extra attempts.`,
+      description: `p99.9 is ${timeText(latency.p999)} and p50 is ${timeText(latency.p50)}, with ${extraLoad.toFixed(1)}% extra attempts.`,
     };
   },
 });

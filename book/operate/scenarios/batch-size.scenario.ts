@@ -114,9 +114,9 @@ const predictFailureRate = (failPercent: number, batch: number): number => {
 
 function runDelivery(values: Values, seed: number, record?: Recorder): RunResult {
   const { leadTime, failed, deployments, hash } = deliver(values, seed, record);
-  const says = `A change goes live ${leadTime.toFixed(1)} h after it's ready, and ${failed.toFixed(1)}% of ${deployments} deployments are rolled back.`;
+  const message = `A change goes live ${leadTime.toFixed(1)} h after it's ready, and ${failed.toFixed(1)}% of ${deployments} deployments are rolled back.`;
   return {
-    verdicts: { withinADay: { verdict: leadTime <= 24 ? "holds" : "violated", says } },
+    verdicts: { withinADay: { verdict: leadTime <= 24 ? "holds" : "violated", message } },
     metrics: { failed, leadTime },
     traceHash: hash,
     events: changes,
@@ -132,7 +132,7 @@ export const batchSize = defineExperiment({
   leavesOut:
     "Changes are independent, a bad change is always noticed immediately, and a deployment costs only time. Changes that are bad only in combination would make large batches even worse.",
   parameters,
-  properties: { withinADay: { says: "On average, a change is live within a day of being ready." } },
+  properties: { withinADay: { description: "On average, a change is live within a day of being ready." } },
   metrics: {
     failed: { label: "deployments rolled back", unit: "%", digits: 1 },
     leadTime: { label: "change lead time", unit: "h", digits: 1 },
@@ -159,7 +159,7 @@ export const batchSize = defineExperiment({
         { label: "this run", role: "run", points: [{ x: values.batch, y: failed }] },
       ],
       here: values.batch,
-      says: `With ${values.batch} changes per deployment, ${failed.toFixed(1)}% are rolled back, and a change goes live ${leadTime.toFixed(1)} h after it's ready.`,
+      description: `With ${values.batch} changes per deployment, ${failed.toFixed(1)}% are rolled back, and a change goes live ${leadTime.toFixed(1)} h after it's ready.`,
     };
   },
 });

@@ -58,6 +58,6 @@ it("the figure starts shortly before the first renewals are due", () => {
   const chart = certificateCliff.picture({}, 1, { values: { issuedWithinDays: 300 }, name: "spread" });
   if (chart.kind !== "time-series") throw new Error("Expected a time series.");
   expect(chart.x[0]).toBe(360 * 86_400);
-  expect(chart.says).toMatch(/^The failure is noticed on day 365\.0; at the peak, 100\.0%.*Spread: the failure/);
+  expect(chart.description).toMatch(/^The failure is noticed on day 365\.0; at the peak, 100\.0%.*Spread: the failure/);
   for (const { series } of chart.panels) for (const { values } of series) expect(values.length).toBe(chart.x.length);
 });

@@ -49,8 +49,8 @@ export const certificateCliff = defineExperiment({
     "Engineers only notice through failed renewals, and the fix applies to all devices at once. New certificates don't require a restart, and the issuer has enough capacity for every device.",
   parameters,
   properties: {
-    noOutage: { says: "No certificate expires." },
-    noCliff: { says: "Fewer than 10% of devices lack a valid certificate at any time." },
+    noOutage: { description: "No certificate expires." },
+    noCliff: { description: "Fewer than 10% of devices lack a valid certificate at any time." },
   },
   metrics: {
     peakExpired: { label: "peak devices without a valid certificate", unit: "%", digits: 1 },
@@ -71,7 +71,7 @@ export const certificateCliff = defineExperiment({
     const outcome = summarizeRun(values, run);
     const toVerdict = (holds: boolean) => ({
       verdict: holds ? ("holds" as const) : ("violated" as const),
-      says: describe(outcome),
+      message: describe(outcome),
     });
     return {
       verdicts: { noOutage: toVerdict(outcome.peakExpired === 0), noCliff: toVerdict(outcome.peakExpired < 10) },

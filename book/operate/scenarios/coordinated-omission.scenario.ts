@@ -28,7 +28,7 @@ export const coordinatedOmission = defineGraphExperiment({
     ),
   },
   properties: {
-    seen: { says: "The measured p99 reveals the stall: it's at least a tenth of the stall's duration." },
+    seen: { description: "The measured p99 reveals the stall: it's at least a tenth of the stall's duration." },
   },
   metrics: {
     p99: { label: "measured p99", unit: "ms", digits: 0 },
@@ -66,7 +66,7 @@ export const coordinatedOmission = defineGraphExperiment({
               factor: stallSeconds * 1_000,
               at: seconds(40),
               until: seconds(40) + getInterval(rate),
-              says: "the service stalls",
+              description: "the service stalls",
             },
           ],
   }),
@@ -78,11 +78,11 @@ export const coordinatedOmission = defineGraphExperiment({
   },
   findings: ({ stopSeconds: stallSeconds }, run) => {
     const { latency, successes } = run.sources["tester"]!.totals;
-    const says = `${successes} requests measured: p99 ${timeText(latency.p99)}, max ${timeText(latency.max)}.`;
+    const message = `${successes} requests measured: p99 ${timeText(latency.p99)}, max ${timeText(latency.max)}.`;
     return {
-      verdicts: { seen: { verdict: latency.p99 >= seconds(stallSeconds) / 10 ? "holds" : "violated", says } },
+      verdicts: { seen: { verdict: latency.p99 >= seconds(stallSeconds) / 10 ? "holds" : "violated", message } },
       metrics: { p99: latency.p99 / 1_000, requests: successes },
-      says,
+      description: message,
     };
   },
 });
@@ -111,7 +111,7 @@ export const traceSampling = defineGraphExperiment({
       "How long a trace is buffered before the decision; 30 s is a common default.",
     ),
   },
-  properties: { complete: { says: "No trace is lost before the decision." } },
+  properties: { complete: { description: "No trace is lost before the decision." } },
   metrics: { lost: { label: "traces lost before the decision", unit: "%", digits: 2 } },
   graph: ({ rate, room: bufferSize, waitSeconds }) => ({
     name: "A tail sampler",
@@ -130,7 +130,11 @@ export const traceSampling = defineGraphExperiment({
   findings: (_, run) => {
     const { requests, failures } = run.services["sampler"]!.totals;
     const lost = (failures.rejected / requests) * 100;
-    const says = `${lost.toFixed(2)}% of traces are dropped before the sampler decides.`;
-    return { verdicts: { complete: { verdict: lost === 0 ? "holds" : "violated", says } }, metrics: { lost }, says };
+    const message = `${lost.toFixed(2)}% of traces are dropped before the sampler decides.`;
+    return {
+      verdicts: { complete: { verdict: lost === 0 ? "holds" : "violated", message } },
+      metrics: { lost },
+      description: message,
+    };
   },
 });

@@ -72,5 +72,5 @@ it("the chart plots the formula during the partition", () => {
   expect(chart.spans).toEqual([{ from: 1_800, to: 6_000, label: "no credentials are issued" }]);
   expect(chart.panels[0]!.series.map(({ label }) => label)).toEqual(["shorter", "formula", "ready"]);
   for (const { series } of chart.panels) for (const { values } of series) expect(values.length).toBe(chart.x.length);
-  expect(chart.says).toMatch(/^The first session is lost 30\.\d min after/);
+  expect(chart.description).toMatch(/^The first session is lost 30\.\d min after/);
 });

@@ -49,7 +49,7 @@ export const credentialPartition = defineExperiment({
     "The issuer can serve all renewals at once, clocks agree, and nothing is revoked. A device without a session keeps forwarding traffic; it just can't be managed.",
   parameters,
   properties: {
-    noImpact: { says: "No device loses its session." },
+    noImpact: { description: "No device loses its session." },
   },
   metrics: {
     firstLossMinutes: {
@@ -79,7 +79,7 @@ export const credentialPartition = defineExperiment({
     const outcome = summarizeRun(values, run);
     return {
       verdicts: {
-        noImpact: { verdict: outcome.lowestReady === 100 ? "holds" : "violated", says: describe(outcome) },
+        noImpact: { verdict: outcome.lowestReady === 100 ? "holds" : "violated", message: describe(outcome) },
       },
       metrics: { ...outcome },
       traceHash: run.traceHash,

@@ -79,7 +79,7 @@ const oneMonth = smallModel({
 
 /** How far one month's report is from the true rate. */
 export const monthlyReport: AnyExperiment = withBound(oneMonth, "near", {
-  says: "The report shows more than 0% and less than 20%.",
+  description: "The report shows more than 0% and less than 20%.",
   metric: "off",
   atMost: 9.9,
 });

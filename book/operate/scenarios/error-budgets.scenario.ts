@@ -105,7 +105,7 @@ const buildPointChart = (
   title: string,
   x: { label: string; value: number },
   y: number,
-  says: string,
+  description: string,
 ): Visualization => ({
   kind: "curve",
   title,
@@ -113,7 +113,7 @@ const buildPointChart = (
   y: { label: title, unit: "", scale: "linear" },
   series: [{ label: "this run", role: "run", points: [{ x: x.value, y }] }],
   here: x.value,
-  says,
+  description,
 });
 
 const describeMonth = ({ pages, used }: MonthResult): string =>

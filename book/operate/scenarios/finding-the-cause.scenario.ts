@@ -47,7 +47,7 @@ const confounder = smallModel({
 });
 
 export const pilotCustomers: AnyExperiment = withBound(withEventCount(confounder), "looks-harmless", {
-  says: "Check-ins with the harmless change are at most twice as likely to be slow.",
+  description: "Check-ins with the harmless change are at most twice as likely to be slow.",
   metric: "ratio",
   atMost: 2,
 });
@@ -83,7 +83,7 @@ const responses = smallModel({
 });
 
 export const mixedIncidents: AnyExperiment = withBound(withEventCount(responses), "fixed", {
-  says: "The first rollback, drain, or block brings the slow rate below 1%.",
+  description: "The first rollback, drain, or block brings the slow rate below 1%.",
   metric: "missed",
   atMost: 0,
 });
@@ -110,7 +110,7 @@ const sampling = smallModel({
 });
 
 export const sampledIncidents: AnyExperiment = withBound(withEventCount(sampling), "found", {
-  says: "The sample points to the harmful change.",
+  description: "The sample points to the harmful change.",
   metric: "missed",
   atMost: 0,
 });

@@ -49,7 +49,7 @@ export function buildFleetFigure<Values>(
       return { title: panel.title, unit: panel.unit, series };
     }),
     spans: listFaultSpans(run),
-    says:
+    description:
       capitalize(describe(values, run)) +
       (comparison === undefined
         ? ""
@@ -61,8 +61,14 @@ export function buildFleetFigure<Values>(
 function listFaultSpans(run: FleetRun): TimeSeriesChart["spans"] {
   return run.notes
     .filter(({ kind }) => kind === "fault-begins")
-    .map(({ at, says }) => {
-      const end = run.notes.find((note) => note.kind === "fault-ends" && note.says === says && note.at > at);
-      return { from: at / microsecondsPerSecond, to: (end?.at ?? run.duration) / microsecondsPerSecond, label: says };
+    .map(({ at, description }) => {
+      const end = run.notes.find(
+        (note) => note.kind === "fault-ends" && note.description === description && note.at > at,
+      );
+      return {
+        from: at / microsecondsPerSecond,
+        to: (end?.at ?? run.duration) / microsecondsPerSecond,
+        label: description,
+      };
     });
 }

@@ -61,7 +61,7 @@ const buildCloudGraph = (cachesLogins: boolean): ServiceGraph => ({
       between: ["logins", "directory"],
       at: outage.from,
       until: outage.to,
-      says: "the directory is down",
+      description: "the directory is down",
     },
   ],
 });
@@ -87,7 +87,7 @@ export const managedCloud: AnyExperiment = defineGraphExperiment({
       "A site admits everyone who has logged in there in the last four days.",
     ),
   },
-  properties: { letsIn: { says: "At least 90% of people can log in while the directory is down." } },
+  properties: { letsIn: { description: "At least 90% of people can log in while the directory is down." } },
   metrics: {
     people: { label: "successful logins", unit: "%", digits: 0 },
     devices: { label: "device reports received", unit: "%", digits: 0 },
@@ -96,9 +96,9 @@ export const managedCloud: AnyExperiment = defineGraphExperiment({
   findings(_, run) {
     const people = computeSuccessRate(run, "people");
     const devices = computeSuccessRate(run, "devices, Europe");
-    const says = `While the directory is down, ${people.toFixed(0)}% of people can log in, and ${devices.toFixed(0)}% of device reports arrive.`;
-    const letsIn = { verdict: people >= 90 ? "holds" : "violated", says } as const;
-    return { verdicts: { letsIn }, metrics: { people, devices }, says };
+    const description = `While the directory is down, ${people.toFixed(0)}% of people can log in, and ${devices.toFixed(0)}% of device reports arrive.`;
+    const letsIn = { verdict: people >= 90 ? "holds" : "violated", message: description } as const;
+    return { verdicts: { letsIn }, metrics: { people, devices }, description };
   },
 });
 

@@ -67,7 +67,7 @@ const dashboard = smallModel({
 
 /** A dashboard that averages percentiles. */
 export const meanOfPercentiles: AnyExperiment = withBound(dashboard, "honest", {
-  says: "At most 2% of responses are slower than the dashboard's p99.",
+  description: "At most 2% of responses are slower than the dashboard's p99.",
   metric: "slower",
   atMost: 2,
 });

@@ -27,13 +27,18 @@ const sum = (count: number, value: (index: number) => number): number =>
   Array.from({ length: count }, (_, index) => value(index)).reduce((total, term) => total + term, 0);
 
 /** Plots a single run's few values as points, in order. */
-const buildPointChart = (title: string, unit: string, values: readonly number[], says: string): Visualization => ({
+const buildPointChart = (
+  title: string,
+  unit: string,
+  values: readonly number[],
+  description: string,
+): Visualization => ({
   kind: "curve",
   title,
   x: { label: "in order", unit: "" },
   y: { label: title, unit, scale: "linear" },
   series: [{ label: "this run", role: "run", points: values.map((y, index) => ({ x: index + 1, y })) }],
-  says,
+  description,
 });
 
 interface QuarterValues {
@@ -74,7 +79,7 @@ export const repairTimes: AnyExperiment = defineExperiment({
       "From one quarter to the next.",
     ),
   },
-  properties: { shows: { says: "Mean time to repair improves." } },
+  properties: { shows: { description: "Mean time to repair improves." } },
   metrics: {
     before: { label: "mean before", unit: "min", digits: 0 },
     after: { label: "mean after", unit: "min", digits: 0 },
@@ -85,7 +90,9 @@ export const repairTimes: AnyExperiment = defineExperiment({
     hash.add(Math.round(means.before * 1_000));
     hash.add(Math.round(means.after * 1_000));
     return {
-      verdicts: { shows: { verdict: means.after < means.before ? "holds" : "violated", says: describeMeans(means) } },
+      verdicts: {
+        shows: { verdict: means.after < means.before ? "holds" : "violated", message: describeMeans(means) },
+      },
       metrics: { ...means },
       traceHash: hash.digest(),
       events: 2 * values.incidents,

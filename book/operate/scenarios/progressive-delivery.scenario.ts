@@ -191,14 +191,14 @@ export const rollbackAfterMigration: AnyExperiment = defineExperiment({
     data: flag("only the new version can read the data", true, "Off: both versions can."),
     back: flag("the gate rolls back", true, "Off: it only halts the release."),
   },
-  properties: { recovers: { says: "At least 95% of requests succeed in the last minute." } },
+  properties: { recovers: { description: "At least 95% of requests succeed in the last minute." } },
   metrics: { answered: { label: "successful in the last minute", unit: "%", digits: 0 } },
   graph: buildRollbackGraph,
   run(values, seed) {
     const run = simulateGraph(buildRollbackGraph(values), seed, { slice });
     const successRate = computeFinalSuccessRate(run);
     return {
-      verdicts: { recovers: { verdict: successRate >= 95 ? "holds" : "violated", says: describeRun(run) } },
+      verdicts: { recovers: { verdict: successRate >= 95 ? "holds" : "violated", message: describeRun(run) } },
       metrics: { answered: successRate },
       traceHash: run.traceHash,
       events: run.handledEvents,
@@ -225,7 +225,7 @@ export const rollbackAfterMigration: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: releasedAt, to: releasedAt + 20, label: "new version healthy" }],
-      says: describeRun(run),
+      description: describeRun(run),
     };
   },
 });

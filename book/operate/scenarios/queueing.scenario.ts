@@ -90,7 +90,7 @@ export const utilizationKnee = defineGraphExperiment({
   metrics: { wait },
   graph: ({ load, seconds: runSeconds, variation }) =>
     buildStationGraph({ name: "One server", servers: 1, load, runSeconds, work: splitWork(variation) }),
-  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, says: describeWait(run) }),
+  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, description: describeWait(run) }),
   record({ seconds: runSeconds }, simulate, record) {
     const mark = markOnce(record);
     let hasBacklog = false;
@@ -132,7 +132,7 @@ export const pooling = defineGraphExperiment({
           runSeconds,
           work: exponential,
         }),
-  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, says: describeWait(run) }),
+  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, description: describeWait(run) }),
 });
 
 const serviceTimes = {
@@ -172,7 +172,7 @@ export const varianceTax = defineGraphExperiment({
   metrics: { wait },
   graph: ({ work, load, seconds: runSeconds }) =>
     buildStationGraph({ name: "One server", servers: 1, load, runSeconds, work: serviceTimes[work] }),
-  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, says: describeWait(run) }),
+  findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, description: describeWait(run) }),
 });
 
 /** Checks L = λW using three independent measurements. */
@@ -197,7 +197,8 @@ export const littlesLaw = defineGraphExperiment({
   },
   properties: {
     identity: {
-      says: "L = λW: the mean number in the system equals the arrival rate times the mean response time, to one part in 10⁹.",
+      description:
+        "L = λW: the mean number in the system equals the arrival rate times the mean response time, to one part in 10⁹.",
     },
   },
   metrics: { ratio: { label: "L / (λW)", unit: "", digits: 3 } },
@@ -220,9 +221,9 @@ export const littlesLaw = defineGraphExperiment({
     const holds = Math.abs(ratio - 1) < 1e-9;
     const summary = `L is ${threeDigits(means.inside)}, λW is ${threeDigits(rate * means.sojourn)}; ${totals.requests - totals.successes} were still in progress at the end.`;
     return {
-      verdicts: { identity: { verdict: holds ? "holds" : "violated", says: summary } },
+      verdicts: { identity: { verdict: holds ? "holds" : "violated", message: summary } },
       metrics: { ratio },
-      says: summary,
+      description: summary,
     };
   },
 });

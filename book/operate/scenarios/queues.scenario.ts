@@ -81,10 +81,10 @@ interface ChartInput {
   readonly disturbance: Disturbance;
   readonly samples: readonly Sample[];
   readonly baseline?: { readonly name: string; readonly samples: readonly Sample[] } | undefined;
-  readonly says: string;
+  readonly description: string;
 }
 
-function buildAutoscalerChart({ disturbance, samples, baseline, says }: ChartInput): Visualization {
+function buildAutoscalerChart({ disturbance, samples, baseline, description }: ChartInput): Visualization {
   const buildPanel = (title: string, unit: string, key: "answered" | "servers"): Panel => ({
     title,
     unit,
@@ -101,7 +101,7 @@ function buildAutoscalerChart({ disturbance, samples, baseline, says }: ChartInp
     x: samples.map((_, index) => index * step),
     panels: [buildPanel("Responses", "/s", "answered"), buildPanel("Servers", "", "servers")],
     spans: [{ from: disturbance.from * step, to: disturbance.to * step, label: disturbance.label }],
-    says,
+    description,
   };
 }
 type Panel = Extract<Visualization, { kind: "time-series" }>["panels"][number];
@@ -137,7 +137,7 @@ export const scaledDown: AnyExperiment = defineExperiment({
     slow: integer("slowdown duration", { unit: "min", min: 1, max: 45, default: 20 }, "How long the database is slow."),
     start: startMinutes,
   },
-  properties: { returns: { says: "The site recovers along with the database." } },
+  properties: { returns: { description: "The site recovers along with the database." } },
   metrics: {
     servers: { label: "remaining servers", unit: "", digits: 0 },
     late: { label: "downtime after the database recovers", unit: "min", digits: 0 },
@@ -147,10 +147,10 @@ export const scaledDown: AnyExperiment = defineExperiment({
     const samples = autoscale(disturbance, { target: 60, start, hold });
     const { late } = measureShortfall(samples, disturbance.to);
     const servers = Math.min(...samples.map((sample) => sample.servers));
-    const says = `${servers} servers are left, and the site stays down for ${late.toFixed(0)} minutes after the database recovers.`;
+    const message = `${servers} servers are left, and the site stays down for ${late.toFixed(0)} minutes after the database recovers.`;
     const hashToHex = (value: unknown): string => (hashPlain(value) >>> 0).toString(16).padStart(8, "0");
     return {
-      verdicts: { returns: { verdict: late < 1 ? "holds" : "violated", says } },
+      verdicts: { returns: { verdict: late < 1 ? "holds" : "violated", message } },
       metrics: { servers, late },
       traceHash: hashToHex(samples) + hashToHex([servers, late]),
       events: samples.length,
@@ -163,8 +163,8 @@ export const scaledDown: AnyExperiment = defineExperiment({
       name: baseline.name,
       samples: autoscale(disturbance, { target: 60, start: baseline.values.start, hold: baseline.values.hold }),
     };
-    const says = `The site stays down for ${measureShortfall(samples, disturbance.to).late.toFixed(0)} minutes after the database recovers.`;
-    return buildAutoscalerChart({ disturbance, samples, baseline: control, says });
+    const description = `The site stays down for ${measureShortfall(samples, disturbance.to).late.toFixed(0)} minutes after the database recovers.`;
+    return buildAutoscalerChart({ disturbance, samples, baseline: control, description });
   },
 });
 

@@ -110,5 +110,5 @@ it("the figure shows the run, control, reference lines, and outage on one time a
   for (const { series } of chart.panels) for (const { values } of series) expect(values.length).toBe(chart.x.length);
   expect(chart.panels[0]!.series.map(({ role }) => role)).toEqual(["control", "reference", "run"]);
   expect(chart.spans).toEqual([{ from: 10, to: 310, label: "outage of every front door" }]);
-  expect(chart.says).toMatch(/^All 2000 devices are back after 20\d s; .* With a long queue: \d+ of 2000/);
+  expect(chart.description).toMatch(/^All 2000 devices are back after 20\d s; .* With a long queue: \d+ of 2000/);
 });

@@ -15,8 +15,8 @@ function runStorm(values: ReconnectStormValues, seed: number, record?: Recorder)
   const observe = record && observeFrontDoor(values, warmUpSeconds + 60 * values.outageMinutes, record);
   const run = simulateFleet(buildStormModel(values), seed, observe);
   const outcome = summarizeRun(values, run);
-  const says = describeOutcome(values, outcome);
-  const toVerdict = (holds: boolean) => ({ verdict: holds ? ("holds" as const) : ("violated" as const), says });
+  const message = describeOutcome(values, outcome);
+  const toVerdict = (holds: boolean) => ({ verdict: holds ? ("holds" as const) : ("violated" as const), message });
   return {
     verdicts: {
       allBack: toVerdict(outcome.back === values.devices),
@@ -42,9 +42,9 @@ export const reconnectStorm = defineExperiment({
     "Every connection takes the same time, and rejections are free. Sessions aren't resumed, cells don't help each other, and device config doesn't change during the outage.",
   parameters: reconnectStormParameters,
   properties: {
-    allBack: { says: "Every device has reconnected by the end of the run." },
-    noWaste: { says: "The front door never establishes a connection for a device that has timed out." },
-    nearIdeal: { says: "The last device reconnects within devices / capacity, plus 10% and one timeout." },
+    allBack: { description: "Every device has reconnected by the end of the run." },
+    noWaste: { description: "The front door never establishes a connection for a device that has timed out." },
+    nearIdeal: { description: "The last device reconnects within devices / capacity, plus 10% and one timeout." },
   },
   metrics: {
     secondsToHalf: { label: "time until half the devices reconnect, or the time observed", unit: "s", digits: 0 },

@@ -29,7 +29,7 @@ export function recordRelease(graph: ServiceGraph, seed: number, record: Recorde
   let updated = 0;
   for (const [index, event] of run.events.filter(({ kind }) => kind === "rollout").entries()) {
     const at = event.at / seconds(1);
-    if (event.says.startsWith("Wave")) {
+    if (event.description.startsWith("Wave")) {
       record(mark(at, `wave-${index + 1}`));
       for (; updated < waves[index]! * failures.length; updated += 1) record(state(at, toCell(updated), "new"));
     } else {

@@ -43,7 +43,7 @@ export const retryJitter = defineExperiment({
   leavesOut: "There's only one round of retries, and the front door is fast enough to serve them all at once.",
   parameters,
   properties: {
-    spread: { says: "No second has more than twice as many retries as an even spread would, plus ten." },
+    spread: { description: "No second has more than twice as many retries as an even spread would, plus ten." },
   },
   metrics: {
     peak: { label: "peak retries per second", unit: "", digits: 0 },
@@ -60,7 +60,7 @@ export const retryJitter = defineExperiment({
       verdicts: {
         spread: {
           verdict: outcome.peak <= 2 * uniformRate + 10 ? "holds" : "violated",
-          says: describe(values, outcome),
+          message: describe(values, outcome),
         },
       },
       metrics: { ...outcome },

@@ -51,5 +51,5 @@ it("the chart starts when backoff begins and shows one retry per device", () => 
   expect(chart.x[0]).toBe(15);
   const retries = chart.panels[0]!.series.find(({ role }) => role === "run")!;
   expect(retries.values.reduce<number>((sum, value) => sum + (value ?? 0), 0)).toBe(devices);
-  expect(chart.says).toContain("Without jitter: at most 10000 of 10000 retries arrive in one second");
+  expect(chart.description).toContain("Without jitter: at most 10000 of 10000 retries arrive in one second");
 });

@@ -82,5 +82,5 @@ it("the figure shows faulty devices alongside the control", () => {
   if (chart.kind !== "time-series") throw new Error("Expected a time series.");
   expect(chart.panels.map(({ title }) => title)).toEqual(["Faulty", "Updates", "Ready"]);
   for (const { series } of chart.panels) for (const { values } of series) expect(values.length).toBe(chart.x.length);
-  expect(chart.says).toContain("At once: 5000 of 5000 devices got the new firmware");
+  expect(chart.description).toContain("At once: 5000 of 5000 devices got the new firmware");
 });

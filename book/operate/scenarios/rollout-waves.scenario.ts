@@ -19,8 +19,8 @@ export const rolloutWaves = defineExperiment({
     "Devices fail independently and immediately; a bug that takes days to appear passes every gate. Every report is accurate. A halted rollout restores the old firmware on devices that are still reachable.",
   parameters: rolloutWavesParameters,
   properties: {
-    caught: { says: "The first wave has at least one faulty device." },
-    contained: { says: "No device beyond the first wave gets the new firmware." },
+    caught: { description: "The first wave has at least one faulty device." },
+    contained: { description: "No device beyond the first wave gets the new firmware." },
   },
   metrics: {
     caughtInFirst: { label: "runs with a faulty device in the first wave", unit: "%", digits: 1 },
@@ -40,7 +40,7 @@ export const rolloutWaves = defineExperiment({
     const firstWave = computeWaveSizes(values)[0]!;
     const toVerdict = (holds: boolean) => ({
       verdict: holds ? ("holds" as const) : ("violated" as const),
-      says: describe(values, outcome),
+      message: describe(values, outcome),
     });
     return {
       verdicts: {

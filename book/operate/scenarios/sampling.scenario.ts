@@ -75,7 +75,7 @@ export const headSampling = defineExperiment({
         { label: "this run", role: "run", points: [{ x: values.errors, y: missedPercent }] },
       ],
       here: values.errors,
-      says: `${missedPercent.toFixed(1)}% of incidents leave no trace, even though ${values.errors} requests failed in each.`,
+      description: `${missedPercent.toFixed(1)}% of incidents leave no trace, even though ${values.errors} requests failed in each.`,
     };
   },
 });
@@ -129,16 +129,16 @@ export const leadTimeClock = defineExperiment({
     "Changes are written, reviewed, merged, and shipped with the next deployment. Lead time is computed from the repository's history.",
   leavesOut: "Rebases, which also change commit timestamps, and changes that are never merged.",
   parameters: leadParameters,
-  properties: { honest: { says: "The measured lead time is within 10% of the actual lead time." } },
+  properties: { honest: { description: "The measured lead time is within 10% of the actual lead time." } },
   metrics: {
     measured: { label: "measured lead time", unit: "h", digits: 1 },
     actual: { label: "actual lead time", unit: "h", digits: 1 },
   },
   run(values, seed) {
     const { measured, actual, hash } = simulateLeadTimes(values, seed);
-    const says = `Measured ${measured.toFixed(1)} h, actual ${actual.toFixed(1)} h.`;
+    const message = `Measured ${measured.toFixed(1)} h, actual ${actual.toFixed(1)} h.`;
     return {
-      verdicts: { honest: { verdict: Math.abs(measured / actual - 1) <= 0.1 ? "holds" : "violated", says } },
+      verdicts: { honest: { verdict: Math.abs(measured / actual - 1) <= 0.1 ? "holds" : "violated", message } },
       metrics: { measured, actual },
       traceHash: hash,
       events: changes,
@@ -170,7 +170,7 @@ export const leadTimeClock = defineExperiment({
         { label: "this run", role: "run", points: buildMeasuredCurve(values) },
       ],
       here: values.reviewHours,
-      says: `Measured ${measured.toFixed(1)} h, actual ${actual.toFixed(1)} h.`,
+      description: `Measured ${measured.toFixed(1)} h, actual ${actual.toFixed(1)} h.`,
     };
   },
 });

@@ -68,7 +68,7 @@ export const scalabilityCeiling = defineExperiment({
   leavesOut:
     "All nodes start each round together and every step takes constant time, so the law holds exactly. With random times, throughput differs slightly. Real coordination costs don't always grow with the number of pairs.",
   parameters,
-  properties: { grows: { says: "Doubling the nodes increases throughput." } },
+  properties: { grows: { description: "Doubling the nodes increases throughput." } },
   metrics: { throughput: { label: "throughput", unit: "× one node", digits: 2 } },
   graph: buildGraph,
   run(values, seed) {
@@ -76,9 +76,9 @@ export const scalabilityCeiling = defineExperiment({
     const throughput = computeRelativeThroughput(values, run);
     const doubled = { ...values, nodes: values.nodes * 2 };
     const doubledThroughput = computeRelativeThroughput(doubled, simulateGraph(buildGraph(doubled), seed));
-    const says = `${values.nodes} nodes do ${threeDigits(throughput)} times the work of one, and ${doubled.nodes} nodes do ${threeDigits(doubledThroughput)} times.`;
+    const message = `${values.nodes} nodes do ${threeDigits(throughput)} times the work of one, and ${doubled.nodes} nodes do ${threeDigits(doubledThroughput)} times.`;
     return {
-      verdicts: { grows: { verdict: doubledThroughput > throughput ? "holds" : "violated", says } },
+      verdicts: { grows: { verdict: doubledThroughput > throughput ? "holds" : "violated", message } },
       metrics: { throughput },
       traceHash: run.traceHash,
       events: run.handledEvents,
@@ -110,7 +110,7 @@ export const scalabilityCeiling = defineExperiment({
         { label: "this run", role: "run", points: [{ x: values.nodes, y: throughput }] },
       ],
       here: values.nodes,
-      says: `${values.nodes} nodes do ${threeDigits(throughput)} times the work of one.${peak}`,
+      description: `${values.nodes} nodes do ${threeDigits(throughput)} times the work of one.${peak}`,
     };
   },
 });

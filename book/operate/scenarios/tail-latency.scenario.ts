@@ -65,7 +65,7 @@ const brokenServer = smallModel({
   },
 });
 export const failFastServer: AnyExperiment = withBound(brokenServer, "contained", {
-  says: "One broken server out of ten fails at most 10% of requests.",
+  description: "One broken server out of ten fails at most 10% of requests.",
   metric: "failed",
   atMost: 10,
 });
@@ -117,7 +117,7 @@ const shortestQueue = smallModel({
   },
 });
 export const staleQueueLengths: AnyExperiment = withBound(shortestQueue, "helps", {
-  says: "Comparing queues is faster than choosing at random, which takes 50 ms.",
+  description: "Comparing queues is faster than choosing at random, which takes 50 ms.",
   metric: "time",
   atMost: 50,
 });

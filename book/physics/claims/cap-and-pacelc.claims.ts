@@ -12,14 +12,15 @@ const expectedDuplicates = {
 const addressesAssignedTwice = claim({
   id: "cut-off-servers-lend-addresses-twice",
   scene: addressPoolScene,
-  says: "Two partitioned servers assign 16 of their 100 addresses twice. With half the pool each, they assign none twice.",
+  description:
+    "Two partitioned servers assign 16 of their 100 addresses twice. With half the pool each, they assign none twice.",
   experiment: addressPool,
   parameters: { shares: false },
   expect: agrees("doubles", { ...expectedDuplicates, within: 1 }),
   label: "One shared pool",
   control: {
     label: "Half the pool each",
-    says: "Each server only assigns addresses from its own half, so it doesn’t need to coordinate.",
+    description: "Each server only assigns addresses from its own half, so it doesn’t need to coordinate.",
     parameters: { shares: true },
     expect: differs("doubles", { ...expectedDuplicates, by: 14 }),
   },
@@ -39,7 +40,7 @@ const noStaleReads = {
 
 const staleOrUnavailable = claim({
   id: "old-answers-or-no-answers",
-  says:
+  description:
     "While one of three servers is partitioned, a database that always responds returns stale values for half of " +
     "all reads.",
   experiment: partitionedReplica,
@@ -48,7 +49,8 @@ const staleOrUnavailable = claim({
   label: "Respond locally",
   control: {
     label: "Require a majority",
-    says: "The partitioned server can’t reach a second replica, so it doesn’t respond. Every response is up to date.",
+    description:
+      "The partitioned server can’t reach a second replica, so it doesn’t respond. Every response is up to date.",
     parameters: { majority: true },
     expect: agrees("staleReads", { ...noStaleReads, within: 0.01 }),
   },
@@ -62,7 +64,7 @@ const noFailedWrites = { value: 0, formula: "every write gets a response", seeds
 
 const clientsMustFailOver = claim({
   id: "users-who-move-do-not-notice-the-cut",
-  says:
+  description:
     "When one of three servers is partitioned from the majority, a third of all writes fail, unless clients fail " +
     "over to another server.",
   experiment: clientFailover,
@@ -71,7 +73,7 @@ const clientsMustFailOver = claim({
   label: "Stick to one server",
   control: {
     label: "Try the next server",
-    says: "After 300 ms with no response, clients retry on another server, which can reach a majority.",
+    description: "After 300 ms with no response, clients retry on another server, which can reach a majority.",
     parameters: { moves: true },
     expect: agrees("unanswered", { ...noFailedWrites, within: 0.5 }),
   },
@@ -89,7 +91,7 @@ const twoRoundTrips = {
 
 const quorumReadLatency = claim({
   id: "agreement-costs-latency-every-day",
-  says:
+  description:
     "With regions 35 ms apart that all accept writes, a quorum read takes 134 ms, and a read from the nearest " +
     "replica takes 2 ms.",
   experiment: quorumRegisterExperiment,
@@ -98,7 +100,7 @@ const quorumReadLatency = claim({
   label: "Quorum read",
   control: {
     label: "Read the nearest replica",
-    says: "It doesn’t query any other region, so the result may be stale.",
+    description: "It doesn’t query any other region, so the result may be stale.",
     parameters: { latencyMin: 30, latencyMean: 35, read: 1, write: 1, readRepair: false },
     expect: differs("readLatency", { ...twoRoundTrips, by: 120 }),
   },

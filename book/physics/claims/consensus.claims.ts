@@ -14,14 +14,14 @@ const singleServerDowntime = { value: 115, formula: "1,000 s × 0.1 + 10 restart
 
 const twoServersDoubleDowntime = claim({
   id: "a-second-server-doubles-the-outage",
-  says: "Two servers that both have to store every write are down nearly twice as long as one.",
+  description: "Two servers that both have to store every write are down nearly twice as long as one.",
   experiment: clusterSize,
   parameters: { servers: 2 },
   expect: differs("silence", { ...singleServerDowntime, by: 40 }),
   label: "Two servers",
   control: {
     label: "One server",
-    says: "Writes stop only when that one server fails.",
+    description: "Writes stop only when that one server fails.",
     parameters: { servers: 1 },
     expect: agrees("silence", { ...singleServerDowntime, within: 25 }),
   },
@@ -35,7 +35,7 @@ const twoServersDoubleDowntime = claim({
 
 const incompleteLeader = claim({
   id: "a-leader-must-have-the-log",
-  says:
+  description:
     "If servers vote for a candidate that’s missing a committed write, clients read the value that the write had " +
     "replaced.",
   experiment: systemExperiment(raftSystem),
@@ -44,7 +44,7 @@ const incompleteLeader = claim({
   label: "Vote for anyone",
   control: {
     label: "Compare logs first",
-    says: "A server only votes for a candidate whose log is at least as up to date as its own.",
+    description: "A server only votes for a candidate whose log is at least as up to date as its own.",
     parameters: { mistake: "none" },
     expect: holds("linearizable", { seeds: 1_000 }),
   },
@@ -60,14 +60,14 @@ const allWritesFail = { value: 100, formula: "no write succeeds for a minute", s
 
 const oneWayPartition = claim({
   id: "a-deaf-leader-stops-all-writes",
-  says: "A leader that can send but not receive blocks all writes, even though every server is up.",
+  description: "A leader that can send but not receive blocks all writes, even though every server is up.",
   experiment: sendOnlyLeader,
   parameters: { quorumTimeout: 0 },
   expect: agrees("unanswered", { ...allWritesFail, within: 1 }),
   label: "The leader doesn’t step down",
   control: {
     label: "The leader steps down",
-    says: "A leader that doesn’t hear from a majority steps down, and the others elect a new one.",
+    description: "A leader that doesn’t hear from a majority steps down, and the others elect a new one.",
     parameters: { quorumTimeout: 500 },
     expect: differs("unanswered", { ...allWritesFail, by: 50 }),
   },
@@ -88,7 +88,7 @@ const slowMajority = {
 
 const thirdSlowDisk = claim({
   id: "the-third-slow-disk-counts",
-  says:
+  description:
     "If three of four followers have slow disks, every write pays the full delay. If only two do, writes barely " +
     "slow down.",
   experiment: slowDisks,
@@ -97,7 +97,7 @@ const thirdSlowDisk = claim({
   label: "Three slow disks",
   control: {
     label: "Two slow disks",
-    says: "The leader and the two fast followers form a majority, so writes don’t wait for the others.",
+    description: "The leader and the two fast followers form a majority, so writes don’t wait for the others.",
     parameters: { slow: 2 },
     expect: differs("writeLatency", { ...slowMajority, by: 150 }),
   },
@@ -111,14 +111,14 @@ const permanentOutage = { value: 100, formula: "no write gets a response", seeds
 
 const addBeforeRemove = claim({
   id: "remove-before-you-add",
-  says: "Adding a new server before removing a dead one can stop a cluster permanently.",
+  description: "Adding a new server before removing a dead one can stop a cluster permanently.",
   experiment: replaceServer,
   parameters: { first: "add" },
   expect: agrees("unanswered", { ...permanentOutage, within: 1 }),
   label: "Add, then remove",
   control: {
     label: "Remove, then add",
-    says: "Without the dead server, the cluster has two members, and both are up. It’s now safe to add a third.",
+    description: "Without the dead server, the cluster has two members, and both are up. It’s now safe to add a third.",
     parameters: { first: "remove" },
     expect: differs("unanswered", { ...permanentOutage, by: 90 }),
   },
@@ -136,14 +136,15 @@ const noStaleReads = {
 
 const deposedLeaderReads = claim({
   id: "a-deposed-leader-gives-old-answers",
-  says: "A leader that serves reads without checking with its followers returns stale values for as long as it’s partitioned.",
+  description:
+    "A leader that serves reads without checking with its followers returns stale values for as long as it’s partitioned.",
   experiment: partitionedLeader,
   parameters: { mistake: "reads-without-asking" },
   expect: differs("staleReads", { ...noStaleReads, by: 10 }),
   label: "The leader serves reads locally",
   control: {
     label: "It checks with a majority first",
-    says: "A partitioned leader can’t reach a majority, so it doesn’t return anything.",
+    description: "A partitioned leader can’t reach a majority, so it doesn’t return anything.",
     parameters: { mistake: "none" },
     expect: agrees("staleReads", { ...noStaleReads, within: 0.01 }),
   },
@@ -155,14 +156,14 @@ const deposedLeaderReads = claim({
 
 const splitVotes = claim({
   id: "equal-patience-elects-nobody",
-  says: "Four healthy servers with identical election timeouts fail to elect a leader within a minute.",
+  description: "Four healthy servers with identical election timeouts fail to elect a leader within a minute.",
   experiment: identicalTimeouts,
   parameters: { spread: 0 },
   expect: violated("decides", { seeds: 300, atLeast: 300 }),
   label: "Identical timeouts",
   control: {
     label: "Randomized timeouts",
-    says: "One server times out first and collects the others’ votes before they become candidates themselves.",
+    description: "One server times out first and collects the others’ votes before they become candidates themselves.",
     parameters: { spread: 50 },
     expect: holds("decides", { seeds: 300 }),
   },

@@ -16,7 +16,8 @@ const anyReplicaSetup = [...anyWorkload, "nodes", "ordered", "reordered", "heldB
 
 const orderedWrites = claim({
   id: "ordered-writes-are-sequential",
-  says: "If every node applies all writes in the same order, reads from the nearest replica are sequentially consistent.",
+  description:
+    "If every node applies all writes in the same order, reads from the nearest replica are sequentially consistent.",
   experiment: orderedRegisterExperiment,
   parameters: { applyInOrder: true },
   expect: holds("sequential", { seeds: manySeeds }),
@@ -24,7 +25,8 @@ const orderedWrites = claim({
   label: "Apply in one order",
   control: {
     label: "Apply on arrival",
-    says: "If writes are applied as they arrive, a delayed one overwrites a newer one, and two clients see opposite orders.",
+    description:
+      "If writes are applied as they arrive, a delayed one overwrites a newer one, and two clients see opposite orders.",
     parameters: { applyInOrder: false },
     expect: violated("sequential", { seeds }),
   },
@@ -37,14 +39,16 @@ const orderedWrites = claim({
 
 const sequentialAllowsStaleReads = claim({
   id: "sequential-is-not-linearizable",
-  says: "The same register isn’t linearizable: a read can return a value that was overwritten before the read began.",
+  description:
+    "The same register isn’t linearizable: a read can return a value that was overwritten before the read began.",
   experiment: orderedRegisterExperiment,
   parameters: { applyInOrder: true, readAtSequencer: false },
   expect: violated("linearizable", { seeds }),
   label: "Read the nearest replica",
   control: {
     label: "Read from the sequencer",
-    says: "If the node that numbers the writes also serves the reads, every operation takes effect there at a single instant.",
+    description:
+      "If the node that numbers the writes also serves the reads, every operation takes effect there at a single instant.",
     parameters: { applyInOrder: true, readAtSequencer: true },
     expect: holds("linearizable", { seeds: manySeeds }),
     whatever: anyReplicaSetup,
@@ -58,7 +62,8 @@ const sequentialAllowsStaleReads = claim({
 
 const causesComeFirst = claim({
   id: "causes-come-first",
-  says: "If a replica only applies a write after everything its writer had seen, no client sees an effect before its cause.",
+  description:
+    "If a replica only applies a write after everything its writer had seen, no client sees an effect before its cause.",
   experiment: causalRegisterExperiment,
   parameters: { waitForCauses: true },
   expect: holds("causal", { seeds: manySeeds }),
@@ -66,7 +71,7 @@ const causesComeFirst = claim({
   label: "Wait for causal dependencies",
   control: {
     label: "Apply immediately",
-    says: "If writes are applied as they arrive, a client can see the new value and then the old one again.",
+    description: "If writes are applied as they arrive, a client can see the new value and then the old one again.",
     parameters: { waitForCauses: false },
     expect: violated("causal", { seeds }),
   },
@@ -79,14 +84,16 @@ const causesComeFirst = claim({
 
 const causalIsNotSequential = claim({
   id: "causal-is-not-sequential",
-  says: "A causally consistent register isn’t sequentially consistent: two clients can see two writes in opposite orders.",
+  description:
+    "A causally consistent register isn’t sequentially consistent: two clients can see two writes in opposite orders.",
   experiment: causalRegisterExperiment,
   parameters: { waitForCauses: true, oneWriter: false },
   expect: violated("sequential", { seeds }),
   label: "All clients write",
   control: {
     label: "One client writes",
-    says: "If only one client writes, it has seen every earlier write, so all replicas apply them in the same order.",
+    description:
+      "If only one client writes, it has seen every earlier write, so all replicas apply them in the same order.",
     parameters: { waitForCauses: true, oneWriter: true },
     expect: holds("sequential", { seeds: manySeeds }),
     whatever: anyReplicaSetup,
@@ -100,7 +107,7 @@ const causalIsNotSequential = claim({
 
 const gossipConverges = claim({
   id: "gossip-converges",
-  says:
+  description:
     "If each node compares its value with a random peer’s every 100 ms, all replicas converge, even with 20% " +
     "message loss.",
   experiment: gossipRegisterExperiment,
@@ -109,7 +116,7 @@ const gossipConverges = claim({
   label: "With anti-entropy",
   control: {
     label: "Send each write once",
-    says: "A lost write is never resent, so clients still read different values long after the last write.",
+    description: "A lost write is never resent, so clients still read different values long after the last write.",
     parameters: { antiEntropy: false, loss: 20 },
     expect: violated("convergent", { seeds }),
   },
@@ -124,14 +131,16 @@ const gossipConverges = claim({
 
 const clockSkewLosesWrites = claim({
   id: "clocks-decide-who-wins",
-  says: "If the latest timestamp wins and clocks are off by up to 100 ms, a value can beat the write that replaced it.",
+  description:
+    "If the latest timestamp wins and clocks are off by up to 100 ms, a value can beat the write that replaced it.",
   experiment: gossipRegisterExperiment,
   parameters: { antiEntropy: true, loss: 20, clockOffset: 100 },
   expect: violated("causal", { seeds }),
   label: "Clocks off by 100 ms",
   control: {
     label: "Perfect clocks",
-    says: "For a single register, perfect clocks are enough: a write that replaces a value always has a later timestamp.",
+    description:
+      "For a single register, perfect clocks are enough: a write that replaces a value always has a later timestamp.",
     parameters: { antiEntropy: true, loss: 20, clockOffset: 0 },
     expect: holds("causal", { seeds }),
     whatever: [...anyReplicaSetup, "loss"],

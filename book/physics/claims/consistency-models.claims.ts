@@ -33,14 +33,15 @@ const twoRoundTrips = {
 
 const overlappingQuorums = claim({
   id: "overlapping-quorums-are-not-linearizable",
-  says: "Majority reads and writes aren’t enough: without read repair, a later read can return an older value.",
+  description: "Majority reads and writes aren’t enough: without read repair, a later read can return an older value.",
   experiment: quorumRegisterExperiment,
   parameters: { ...majorities, readRepair: false },
   expect: violated("linearizable", { seeds }),
   label: "Quorum reads only",
   control: {
     label: "With read repair",
-    says: "If each read writes its value back to a majority before returning, no later read returns an older value.",
+    description:
+      "If each read writes its value back to a majority before returning, no later read returns an older value.",
     parameters: { ...majorities, readRepair: true },
     expect: holds("linearizable", { seeds: manySeeds }),
     whatever: anyWorkload,
@@ -57,7 +58,8 @@ const overlappingQuorums = claim({
 
 const abdIsLinearizable = claim({
   id: "abd-is-linearizable",
-  says: "A quorum register with read repair stays linearizable, no matter what crashes or how messages are delivered.",
+  description:
+    "A quorum register with read repair stays linearizable, no matter what crashes or how messages are delivered.",
   experiment: quorumRegisterExperiment,
   parameters: { ...majorities, readRepair: true, ...allFaults },
   expect: holds("linearizable", { seeds: 20_000 }),
@@ -65,7 +67,7 @@ const abdIsLinearizable = claim({
   label: "With read repair",
   control: {
     label: "Without read repair",
-    says: "With the same faults but no second round trip, later reads return older values.",
+    description: "With the same faults but no second round trip, later reads return older values.",
     parameters: { ...majorities, readRepair: false, ...allFaults },
     expect: violated("linearizable", { seeds }),
   },
@@ -78,7 +80,7 @@ const abdIsLinearizable = claim({
 
 const secondRoundTrip = claim({
   id: "read-repair-costs-a-round-trip",
-  says:
+  description:
     "If messages take 20 ms on average, a read with repair takes 53.5 ms: two round trips to the faster of the " +
     "other two nodes.",
   experiment: quorumRegisterExperiment,
@@ -87,7 +89,7 @@ const secondRoundTrip = claim({
   label: "With read repair",
   control: {
     label: "Without read repair",
-    says: "Without read repair, a read takes one round trip: 27.8 ms.",
+    description: "Without read repair, a read takes one round trip: 27.8 ms.",
     parameters: { ...majorities, readRepair: false, ...latency },
     expect: differs("readLatency", { ...twoRoundTrips, by: 25 }),
   },
@@ -102,7 +104,7 @@ const alwaysResponds = { value: 100, formula: "every operation gets a response",
 
 const partitionsCostAvailability = claim({
   id: "majorities-can-not-answer-everybody",
-  says:
+  description:
     "With two partitions per run, a register that waits for a majority fails to respond to more than one " +
     "operation in twenty.",
   experiment: quorumRegisterExperiment,
@@ -111,7 +113,8 @@ const partitionsCostAvailability = claim({
   label: "Wait for a majority",
   control: {
     label: "Respond locally",
-    says: "With quorums of one, nothing waits. Every operation gets a response, but the register is no longer linearizable.",
+    description:
+      "With quorums of one, nothing waits. Every operation gets a response, but the register is no longer linearizable.",
     parameters: { nodes: 3, read: 1, write: 1, readRepair: true, partitions: 2 },
     expect: agrees("answered", { ...alwaysResponds, within: 0.01 }),
   },

@@ -5,14 +5,15 @@ import { tombstoneScene } from "../scenes/crdts-and-working-offline.scene.ts";
 
 const summingDoubleCounts = claim({
   id: "a-sum-heard-twice-counts-twice",
-  says: "Replicas that add up the totals they receive from each other count the same things over and over.",
+  description: "Replicas that add up the totals they receive from each other count the same things over and over.",
   experiment: systemExperiment(crdtCountersSystem),
   parameters: { mistake: "merge-adds" },
   expect: violated("all-is-counted", { seeds: 60, atLeast: 45 }),
   label: "Add what you receive",
   control: {
     label: "One count per site",
-    says: "Each site has its own count, and a merge keeps the larger of two versions, so duplicates change nothing.",
+    description:
+      "Each site has its own count, and a merge keeps the larger of two versions, so duplicates change nothing.",
     parameters: { mistake: "none" },
     expect: holds("all-is-counted", { seeds: 60 }),
   },
@@ -27,14 +28,14 @@ const invalidConfigs = { value: 40, formula: "1,000 sites × 2/25 × 1/2", seeds
 
 const fieldMergeBreaksConfig = claim({
   id: "merged-settings-nobody-chose",
-  says: "Merging settings one at a time can produce a config that no one chose and that doesn’t work.",
+  description: "Merging settings one at a time can produce a config that no one chose and that doesn’t work.",
   experiment: twoEditors,
   parameters: { unit: "setting" },
   expect: agrees("broken", { ...invalidConfigs, within: 3 }),
   label: "Merge each setting",
   control: {
     label: "Merge band and channel as one",
-    says: "Band and channel are merged as one value, so one person’s choice wins, and it works.",
+    description: "Band and channel are merged as one value, so one person’s choice wins, and it works.",
     parameters: { unit: "group" },
     expect: differs("broken", { ...invalidConfigs, by: 35 }),
   },
@@ -49,14 +50,14 @@ const allDevices = { value: 50, formula: "all access points", seeds: 30 } as con
 const deletedDataReturns = claim({
   id: "one-absent-device-undoes-a-deletion",
   scene: tombstoneScene,
-  says: "A device that’s been offline for longer than tombstones are kept brings deleted data back everywhere.",
+  description: "A device that’s been offline for longer than tombstones are kept brings deleted data back everywhere.",
   experiment: expiredTombstone,
   parameters: { away: 11, kept: 10 },
   expect: agrees("onAir", { ...allDevices, within: 0.1 }),
   label: "Tombstones kept 10 days",
   control: {
     label: "Tombstones kept 30 days",
-    says: "The others still know that the network was deleted, so the returning access point deletes it too.",
+    description: "The others still know that the network was deleted, so the returning access point deletes it too.",
     parameters: { away: 11, kept: 30 },
     expect: differs("onAir", { ...allDevices, by: 45 }),
   },
@@ -75,14 +76,14 @@ const demandOverQuota = {
 
 const equalQuotasRejectDemand = claim({
   id: "equal-shares-refuse-customers",
-  says: "With equal quotas, a busy desk turns customers away while a quiet one still has vouchers.",
+  description: "With equal quotas, a busy desk turns customers away while a quiet one still has vouchers.",
   experiment: threeDesks,
   parameters: { every: 8 },
   expect: agrees("refused", { ...demandOverQuota, within: 1.5 }),
   label: "Allocate once",
   control: {
     label: "Rebalance every hour",
-    says: "A brief connection once an hour is enough to move vouchers from the quiet desk to the busy one.",
+    description: "A brief connection once an hour is enough to move vouchers from the quiet desk to the busy one.",
     parameters: { every: 1 },
     expect: differs("refused", { ...demandOverQuota, by: 7 }),
   },

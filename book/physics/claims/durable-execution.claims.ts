@@ -7,14 +7,14 @@ const restartDuringWait = { value: 40.81, formula: "1,000 × (1 − e^(−1 h / 
 
 const restartStrandsOrders = claim({
   id: "a-restart-strands-a-workflow",
-  says: "If orders wait an hour in the memory of workers that restart daily, 4% are charged but never shipped.",
+  description: "If orders wait an hour in the memory of workers that restart daily, 4% are charged but never shipped.",
   experiment: strandedOrders,
   parameters: { durable: false },
   expect: agrees("stranded", { ...restartDuringWait, within: 3 }),
   label: "Progress in memory",
   control: {
     label: "Progress in a journal",
-    says: "Another worker replays the journal, skips the finished steps, and waits out the rest of the hour.",
+    description: "Another worker replays the journal, skips the finished steps, and waits out the rest of the hour.",
     parameters: { durable: true },
     expect: differs("stranded", { ...restartDuringWait, by: 40 }),
   },
@@ -29,14 +29,15 @@ const firstResultLost = { value: 10, formula: "1,000 orders × 1% whose first re
 const unrecordedChargeRepeats = claim({
   id: "a-journal-does-not-stop-duplicates",
   scene: journalScene,
-  says: "A workflow engine charges a customer again whenever the first charge’s result doesn’t reach the journal.",
+  description:
+    "A workflow engine charges a customer again whenever the first charge’s result doesn’t reach the journal.",
   experiment: unrecordedActivity,
   parameters: { key: false },
   expect: agrees("twice", { ...firstResultLost, within: 1.5 }),
   label: "Journal only",
   control: {
     label: "Journal and idempotency key",
-    says: "The activity still runs again, but the payment provider recognizes the key and doesn’t charge again.",
+    description: "The activity still runs again, but the payment provider recognizes the key and doesn’t charge again.",
     parameters: { key: true },
     expect: differs("twice", { ...firstResultLost, by: 9 }),
   },
@@ -50,14 +51,15 @@ const pastTheChange = { value: 600, formula: "1,000 orders × 3/5 that are past 
 
 const codeChangeBreaksReplay = claim({
   id: "a-deployment-breaks-running-workflows",
-  says: "Removing a step from a workflow’s code stops every running workflow that has already recorded that step.",
+  description:
+    "Removing a step from a workflow’s code stops every running workflow that has already recorded that step.",
   experiment: changedWorkflow,
   parameters: { marker: false },
   expect: agrees("stuck", { ...pastTheChange, within: 7 }),
   label: "Delete the step",
   control: {
     label: "Use a version marker",
-    says: "Orders that already passed the step replay the old path, and all others record a marker and skip it.",
+    description: "Orders that already passed the step replay the old path, and all others record a marker and skip it.",
     parameters: { marker: true },
     expect: differs("stuck", { ...pastTheChange, by: 599 }),
   },

@@ -5,14 +5,15 @@ import { lateWriteScene } from "../scenes/leases-locks-and-fencing.scene.ts";
 
 const lockWithoutFencing = claim({
   id: "a-lock-alone-loses-updates",
-  says: "Workers that use a lock still overwrite each other, because a write can arrive after its lease has expired.",
+  description:
+    "Workers that use a lock still overwrite each other, because a write can arrive after its lease has expired.",
   experiment: lateWrites,
   parameters: { mistake: "no-fencing" },
   expect: violated("linearizable", { seeds: 300, atLeast: 40 }),
   label: "Lock only",
   control: {
     label: "Storage checks tokens",
-    says: "The storage rejects any write whose token is older than one it has already seen.",
+    description: "The storage rejects any write whose token is older than one it has already seen.",
     parameters: { mistake: "none" },
     expect: holds("linearizable", { seeds: 300 }),
   },
@@ -28,14 +29,14 @@ const lockWithoutFencing = claim({
 
 const longerLease = claim({
   id: "a-retry-outlives-a-longer-lease",
-  says: "Even a lease that’s longer than any delay doesn’t protect the data if workers retry their writes.",
+  description: "Even a lease that’s longer than any delay doesn’t protect the data if workers retry their writes.",
   experiment: lateWrites,
   parameters: { mistake: "no-fencing", term: 1_000, patience: 25 },
   expect: violated("linearizable", { seeds: 300, atLeast: 120 }),
   label: "Long lease with retries",
   control: {
     label: "Storage checks tokens",
-    says: "The delayed duplicate carries an old token, so the storage rejects it.",
+    description: "The delayed duplicate carries an old token, so the storage rejects it.",
     parameters: { mistake: "none", term: 1_000, patience: 25 },
     expect: holds("linearizable", { seeds: 300 }),
   },
@@ -50,14 +51,15 @@ const longerLease = claim({
 
 const staleCheck = claim({
   id: "a-check-at-the-start-is-out-of-date",
-  says: "A worker that checks, hangs, and then writes can leave a DNS name with no addresses until someone fixes it.",
+  description:
+    "A worker that checks, hangs, and then writes can leave a DNS name with no addresses until someone fixes it.",
   experiment: checkedOnce,
   parameters: { fence: false },
   expect: violated("resolves", { seeds: 100, atLeast: 100 }),
   label: "Check once, then write",
   control: {
     label: "Check again on write",
-    says: "The storage compares the two lists’ version numbers at write time and rejects the older one.",
+    description: "The storage compares the two lists’ version numbers at write time and rejects the older one.",
     parameters: { fence: true },
     expect: holds("resolves", { seeds: 100 }),
   },
@@ -81,14 +83,14 @@ const losses = { value: 51.3, formula: "600 pauses × (e^−2 − e^−3)", seed
 
 const shortLease = claim({
   id: "a-short-lease-stops-healthy-workers",
-  says: "If a lease is three times the mean pause, a healthy holder loses it about fifty times a month.",
+  description: "If a lease is three times the mean pause, a healthy holder loses it about fifty times a month.",
   experiment: leaseTerm,
   parameters: { term: 6 },
   expect: agrees("needless", { ...losses, within: 4 }),
   label: "6 s",
   control: {
     label: "30 s",
-    says: "Almost no pause is that long. The cost is a longer wait after a crash.",
+    description: "Almost no pause is that long. The cost is a longer wait after a crash.",
     parameters: { term: 30 },
     expect: differs("needless", { ...losses, by: 40 }),
   },

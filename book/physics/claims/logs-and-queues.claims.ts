@@ -12,7 +12,7 @@ const yearOfCrashes = { value: 1_825, formula: "365 crashes × half of 10 paymen
 
 const lostOrDuplicated = claim({
   id: "lost-or-twice",
-  says:
+  description:
     "A consumer that commits its offset before making the payments loses some in a crash. One that commits " +
     "afterward makes some twice.",
   experiment: offsetCommits,
@@ -21,7 +21,7 @@ const lostOrDuplicated = claim({
   label: "Commit, then pay",
   control: {
     label: "Pay, then commit",
-    says: "The new consumer repeats payments that the old one had already made.",
+    description: "The new consumer repeats payments that the old one had already made.",
     parameters: { order: "last" },
     expect: differs("lost", { ...yearOfCrashes, by: 1_700 }),
   },
@@ -37,14 +37,14 @@ const redeliveryRate = { value: 22.3, formula: "e^(−30 s / 20 s)", seeds: 60 }
 
 const slowJobsAreRedelivered = claim({
   id: "an-average-is-no-timeout",
-  says: "Even with a timeout well above the mean processing time, about one job in five runs more than once.",
+  description: "Even with a timeout well above the mean processing time, about one job in five runs more than once.",
   experiment: visibilityTimeout,
   parameters: { extends: false },
   expect: agrees("repeated", { ...redeliveryRate, within: 1 }),
   label: "Fixed timeout",
   control: {
     label: "Extend the timeout",
-    says: "A worker that’s still busy extends the timeout, so the message stays hidden.",
+    description: "A worker that’s still busy extends the timeout, so the message stays hidden.",
     parameters: { extends: true },
     expect: differs("repeated", { ...redeliveryRate, by: 20 }),
   },
@@ -59,7 +59,7 @@ const allProcessed = { value: 100, formula: "every record in the hour", seeds: 3
 const poisonMessageStallsTopic = claim({
   id: "one-bad-record-stops-all-readers",
   scene: poisonMessageScene,
-  says:
+  description:
     "With the default Kafka and Kubernetes timeouts, one record that crashes its consumers stops most of the work " +
     "on the whole topic.",
   experiment: poisonMessage,
@@ -68,7 +68,7 @@ const poisonMessageStallsTopic = claim({
   label: "Retry forever",
   control: {
     label: "Dead-letter after 3 attempts",
-    says: "After three crashes, the record is dead-lettered and the consumers catch up.",
+    description: "After three crashes, the record is dead-lettered and the consumers catch up.",
     parameters: { tries: 3, noticed: 45, pause: 300 },
     expect: agrees("done", { ...allProcessed, within: 1 }),
   },
@@ -89,14 +89,15 @@ const overtaken = {
 
 const repartitioningReorders = claim({
   id: "more-partitions-another-order",
-  says: "When you add partitions to a topic, a newer update can overtake an older one, and the older one wins.",
+  description: "When you add partitions to a topic, a newer update can overtake an older one, and the older one wins.",
   experiment: morePartitions,
   parameters: { revisions: false },
   expect: agrees("wrong", { ...overtaken, within: 0.6 }),
   label: "Apply every update",
   control: {
     label: "Reject stale revisions",
-    says: "Each update has an increasing revision number, and the receiver rejects anything older than its current revision.",
+    description:
+      "Each update has an increasing revision number, and the receiver rejects anything older than its current revision.",
     parameters: { revisions: true },
     expect: differs("wrong", { ...overtaken, by: 5 }),
   },
@@ -108,14 +109,14 @@ const repartitioningReorders = claim({
 
 const acknowledgedRecordLost = claim({
   id: "confirmed-by-the-leader-is-not-kept",
-  says: "A record that’s acknowledged when only the leader has it can be lost in a crash.",
+  description: "A record that’s acknowledged when only the leader has it can be lost in a crash.",
   experiment: systemExperiment(partitionedLogSystem),
   parameters: { mistake: "acknowledges-before-replication" },
   expect: violated("acknowledged-stays", { seeds: 120, atLeast: 15 }),
   label: "Wait for the leader only",
   control: {
     label: "Wait for all in-sync replicas",
-    says: "The leader acknowledges a record only once every replica that could take over has it.",
+    description: "The leader acknowledges a record only once every replica that could take over has it.",
     parameters: { mistake: "none" },
     expect: holds("acknowledged-stays", { seeds: 120 }),
   },

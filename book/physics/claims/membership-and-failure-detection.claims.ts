@@ -16,7 +16,7 @@ const writesDuringPartition = {
 
 const failoverLosesWrites = claim({
   id: "a-failover-that-is-faster-than-the-cut-loses-writes",
-  says:
+  description:
     "If two of three sites vote to replace a partitioned primary that can acknowledge writes without them, every " +
     "write it acknowledges during the partition is lost.",
   experiment: prematureFailover,
@@ -25,7 +25,7 @@ const failoverLosesWrites = claim({
   label: "The primary ignores the vote",
   control: {
     label: "A write needs two sites",
-    says:
+    description:
       "The partition and the vote are the same, but the old primary can’t acknowledge anything alone. Its users " +
       "get errors, and nothing is lost.",
     parameters: { patience: 10, binds: true },
@@ -47,7 +47,7 @@ const expectedFalseAlarms = {
 
 const burstyLossFalseAlarms = claim({
   id: "three-missed-heartbeats-are-no-rule",
-  says:
+  description:
     "With 1% heartbeat loss, “three missed heartbeats” causes 40,500 false alarms a day if losses come in bursts, " +
     "and 29 if they’re independent.",
   experiment: missedHeartbeats,
@@ -56,7 +56,7 @@ const burstyLossFalseAlarms = claim({
   label: "Bursty loss",
   control: {
     label: "Independent loss",
-    says: "The odds of losing three heartbeats in a row are one in a million.",
+    description: "The odds of losing three heartbeats in a row are one in a million.",
     parameters: { burst: 1 },
     expect: differs("alarms", { ...expectedFalseAlarms, by: 40_000 }),
   },
@@ -71,14 +71,15 @@ const completeLists = { value: 0, formula: "every healthy member is on every lis
 
 const directProbesEvictHealthy = claim({
   id: "ask-others-before-you-doubt",
-  says: "With 10% message loss and only direct probes, one membership list in three is missing a healthy member.",
+  description:
+    "With 10% message loss and only direct probes, one membership list in three is missing a healthy member.",
   experiment: memberList,
   parameters: { loss: 10, helpers: 0 },
   expect: differs("missing", { ...completeLists, by: 20 }),
   label: "Direct probes only",
   control: {
     label: "Four indirect probes",
-    says: "One of the four almost always reaches the silent member, so it isn’t suspected.",
+    description: "One of the four almost always reaches the silent member, so it isn’t suspected.",
     parameters: { loss: 10, helpers: 4 },
     expect: agrees("missing", { ...completeLists, within: 0.5 }),
   },
@@ -93,7 +94,7 @@ const noFalseEvictions = { value: 0, formula: "no healthy member is removed from
 
 const lossyMemberEvictsHealthy = claim({
   id: "a-deaf-member-gets-healthy-ones-removed",
-  says:
+  description:
     "A member that drops most incoming messages gets healthy members removed from other members’ lists. A dead " +
     "one doesn’t.",
   experiment: memberList,
@@ -102,7 +103,7 @@ const lossyMemberEvictsHealthy = claim({
   label: "It drops 90% of messages",
   control: {
     label: "It’s dead",
-    says: "A dead member can’t accuse anyone. The others detect that it’s gone and keep going.",
+    description: "A dead member can’t accuse anyone. The others detect that it’s gone and keep going.",
     parameters: { first: "down" },
     expect: agrees("removed", { ...noFalseEvictions, within: 0.5 }),
   },
@@ -122,14 +123,15 @@ const learnedTimeout = {
 
 const outageSlowsDetection = claim({
   id: "one-outage-hides-the-next-crash",
-  says: "A failure detector that learns from a one-minute outage takes 45 seconds to detect the next crash instead of 3.",
+  description:
+    "A failure detector that learns from a one-minute outage takes 45 seconds to detect the next crash instead of 3.",
   experiment: crashAfterOutage,
   parameters: { mistake: "outage-in-the-window" },
   expect: agrees("unnoticed", { ...learnedTimeout, within: 1 }),
   label: "Learn from every interval",
   control: {
     label: "Ignore the outage",
-    says: "Intervals longer than 5 s are discarded, so the detector still expects a heartbeat every second.",
+    description: "Intervals longer than 5 s are discarded, so the detector still expects a heartbeat every second.",
     parameters: { mistake: "none" },
     expect: differs("unnoticed", { ...learnedTimeout, by: 40 }),
   },

@@ -9,7 +9,7 @@ const collisions = { value: 31.92, formula: "168 hours × (1 − (1 − 200 ms /
 const checkThenPutLosesCommits = claim({
   id: "check-then-put-loses-commits",
   scene: commitRaceScene,
-  says:
+  description:
     "Writers that check for a manifest and then put it lose acknowledged commits, even on a strongly consistent" +
     " store.",
   experiment: commitRace,
@@ -18,7 +18,7 @@ const checkThenPutLosesCommits = claim({
   label: "Check, then put",
   control: {
     label: "Conditional put",
-    says: "The store rejects the second put, and that writer commits the next version instead.",
+    description: "The store rejects the second put, and that writer commits the next version instead.",
     parameters: { commit: "conditional" },
     expect: differs("lost", { ...collisions, by: 30 }),
   },
@@ -38,7 +38,7 @@ const everyWrite = { value: 50, formula: "every write", seeds: 30 } as const;
 
 const oneCommitPerRoundTrip = claim({
   id: "one-commit-per-round-trip",
-  says:
+  description:
     "Writers that each commit their own manifest get about one commit per round trip between them, however many" +
     " they attempt.",
   experiment: commitThroughput,
@@ -47,7 +47,7 @@ const oneCommitPerRoundTrip = claim({
   label: "A commit per write",
   control: {
     label: "Group commit",
-    says: "One committer puts all waiting writes in each manifest, and keeps up.",
+    description: "One committer puts all waiting writes in each manifest, and keeps up.",
     parameters: { batches: true },
     expect: agrees("committed", { ...everyWrite, within: 1.5 }),
   },
@@ -61,7 +61,7 @@ const longPauses = { value: 13.53, formula: "100 pauses × e^(−10 s / 5 s)", s
 
 const conditionalPutsDoNotFence = claim({
   id: "conditional-puts-do-not-fence",
-  says:
+  description:
     "A committer that outlives its lease and retries its conditional put commits a batch that its replacement " +
     "has already committed.",
   experiment: zombieCommitter,
@@ -70,7 +70,7 @@ const conditionalPutsDoNotFence = claim({
   label: "Retry after a conflict",
   control: {
     label: "Stop at a newer epoch",
-    says: "The old committer finds a newer epoch in the manifest that beat it, and stops.",
+    description: "The old committer finds a newer epoch in the manifest that beat it, and stops.",
     parameters: { checksEpoch: true },
     expect: differs("duplicates", { ...longPauses, by: 12 }),
   },

@@ -8,14 +8,14 @@ const executedRate = { value: 49.7, formula: "(1 − p) / (2 − p) for p = 1%",
 
 const timeoutIsAmbiguous = claim({
   id: "half-of-the-unanswered-was-done",
-  says: "When messages are being lost, half of the orders that time out were actually executed.",
+  description: "When messages are being lost, half of the orders that time out were actually executed.",
   experiment: timedOutOrders,
   parameters: { cause: "loss" },
   expect: agrees("done", { ...executedRate, within: 1 }),
   label: "Messages are lost",
   control: {
     label: "The server crashes",
-    says: "Requests that reach a dead server aren’t executed.",
+    description: "Requests that reach a dead server aren’t executed.",
     parameters: { cause: "crash" },
     expect: differs("done", { ...executedRate, by: 45 }),
   },
@@ -31,14 +31,14 @@ const expectedDetectionTime = { value: 185, formula: "1,110 checks × 10 s", see
 
 const grayFailurePassesChecks = claim({
   id: "a-sick-server-passes-its-checks-for-hours",
-  says: "A server that fails one request in ten passes its health checks for three hours.",
+  description: "A server that fails one request in ten passes its health checks for three hours.",
   experiment: grayFailure,
   parameters: { watches: "checks" },
   expect: agrees("minutes", { ...expectedDetectionTime, within: 15 }),
   label: "Health checks",
   control: {
     label: "Count user errors",
-    says: "Five errors in the last hundred user requests are enough, and that only takes a second or two.",
+    description: "Five errors in the last hundred user requests are enough, and that only takes a second or two.",
     parameters: { watches: "errors" },
     expect: differs("minutes", { ...expectedDetectionTime, by: 150 }),
   },
@@ -54,14 +54,15 @@ const roundRobinErrorRate = { value: 10, formula: "one server out of ten", seeds
 const fastErrorsAttractTraffic = claim({
   id: "one-broken-server-fails-two-thirds",
   scene: brokenServerScene,
-  says: "At 500 requests per second with least-requests balancing, one broken server in ten fails two-thirds of all requests.",
+  description:
+    "At 500 requests per second with least-requests balancing, one broken server in ten fails two-thirds of all requests.",
   experiment: blackHole,
   parameters: { balance: "least-requests" },
   expect: differs("failed", { ...roundRobinErrorRate, by: 40 }),
   label: "Least connections",
   control: {
     label: "Round robin",
-    says: "The broken server gets a tenth of the requests and fails only those.",
+    description: "The broken server gets a tenth of the requests and fails only those.",
     parameters: { balance: "round-robin" },
     expect: agrees("failed", { ...roundRobinErrorRate, within: 1 }),
   },

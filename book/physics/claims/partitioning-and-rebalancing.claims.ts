@@ -14,14 +14,14 @@ const expectedMoves = { value: 9_091, formula: "10,000 × (1 − 1/11)", seeds: 
 const nearlyAllMove = claim({
   id: "one-more-server-moves-nearly-everything",
   scene: rebalancingScene,
-  says: "If you place customers by hash modulo the server count, adding one server moves nearly all of them.",
+  description: "If you place customers by hash modulo the server count, adding one server moves nearly all of them.",
   experiment: oneMoreServer,
   parameters: { place: "remainder" },
   expect: agrees("moved", { ...expectedMoves, within: 30 }),
   label: "Hash mod N",
   control: {
     label: "Hash ring",
-    says: "The new server takes a small slice from each of the others, and only those customers move.",
+    description: "The new server takes a small slice from each of the others, and only those customers move.",
     parameters: { place: "ring" },
     expect: differs("moved", { ...expectedMoves, by: 8_000 }),
   },
@@ -39,14 +39,14 @@ const busiestShardLoad = {
 
 const hotCustomer = claim({
   id: "more-shards-do-not-cool-a-hot-key",
-  says: "With a hundred shards, the busiest still gets a ninth of all requests, nearly all from one customer.",
+  description: "With a hundred shards, the busiest still gets a ninth of all requests, nearly all from one customer.",
   experiment: busiestShard,
   parameters: { shards: 100, split: false },
   expect: agrees("busiest", { ...busiestShardLoad, within: 0.4 }),
   label: "One shard per customer",
   control: {
     label: "Split the ten busiest",
-    says: "Each of the ten busiest customers is spread across ten shards, so the load is nearly even.",
+    description: "Each of the ten busiest customers is spread across ten shards, so the load is nearly even.",
     parameters: { shards: 100, split: true },
     expect: differs("busiest", { ...busiestShardLoad, by: 7 }),
   },
@@ -61,14 +61,15 @@ const writesAfterCopy = { value: 2_131, formula: "10,000 × (1 − (1 − e^(−
 
 const lostAtCutover = claim({
   id: "copy-then-switch-loses-changes",
-  says: "If you copy customers one by one and then cut over to the new server, they lose anything they wrote in between.",
+  description:
+    "If you copy customers one by one and then cut over to the new server, they lose anything they wrote in between.",
   experiment: copyAndCutOver,
   parameters: { both: false, follow: false },
   expect: agrees("lost", { ...writesAfterCopy, within: 25 }),
   label: "Copy, then cut over",
   control: {
     label: "Follow the change log",
-    says:
+    description:
       "A follower applies the old server’s change log to the new one. It crashes too, but resumes from its stored " +
       "offset. Customers are cut over once the new server has the last change.",
     parameters: { both: false, follow: true },
@@ -89,14 +90,15 @@ const missedDualWrites = {
 
 const lostByDualWrites = claim({
   id: "dual-writes-lose-changes-in-a-crash",
-  says: "If the service writes every change to both servers, a crash between the two writes loses the change on the new one.",
+  description:
+    "If the service writes every change to both servers, a crash between the two writes loses the change on the new one.",
   experiment: copyAndCutOver,
   parameters: { both: true, follow: false },
   expect: agrees("lost", { ...missedDualWrites, within: 0.4 }),
   label: "Dual writes",
   control: {
     label: "Follow the change log",
-    says: "The log follower crashes just as often, but the change is still in the log, so it retries.",
+    description: "The log follower crashes just as often, but the change is still in the log, so it retries.",
     parameters: { both: false, follow: true },
     expect: differs("lost", { ...missedDualWrites, by: 1.5 }),
   },
@@ -112,7 +114,7 @@ const copying = { dipCapacity: 80, dipSeconds: 60, duration: 200 } as const;
 
 const movedTooLate = claim({
   id: "a-move-that-begins-too-late",
-  says: "Moving data off a shard at 85% load takes the shard down, and it stays down after the move ends.",
+  description: "Moving data off a shard at 85% load takes the shard down, and it stays down after the move ends.",
   experiment: retryStorm,
   parameters: { ...copying, offered: 85 },
   expect: violated("recovers", { seeds: 30, atLeast: 30 }),
@@ -120,7 +122,7 @@ const movedTooLate = claim({
   inFigure: "started at 85% load",
   control: {
     label: "Start at 60% load",
-    says: "The shard has enough capacity for both its requests and the copy.",
+    description: "The shard has enough capacity for both its requests and the copy.",
     inFigure: "started at 60% load",
     parameters: { ...copying, offered: 60 },
     expect: holds("recovers", { seeds: 30 }),
@@ -147,14 +149,14 @@ const baselineGap = {
 
 const unthrottledRebalance = claim({
   id: "a-new-server-silences-the-others",
-  says: "If servers send a new node all its data at once, they stop serving requests for several seconds.",
+  description: "If servers send a new node all its data at once, they stop serving requests for several seconds.",
   experiment: rebalanceRate,
   parameters: { batch: 50 },
   expect: differs("longestSilence", { ...baselineGap, by: 2 }),
   label: "Send everything at once",
   control: {
     label: "Send one customer at a time",
-    says: "After each customer, a server handles all the requests that are waiting.",
+    description: "After each customer, a server handles all the requests that are waiting.",
     parameters: { batch: 1 },
     expect: agrees("longestSilence", { ...baselineGap, within: 0.3 }),
   },
@@ -168,14 +170,15 @@ const nothingLost = { value: 0, formula: "at least one replica always survives",
 
 const replacementLosesData = claim({
   id: "three-copies-and-a-hurried-replacement",
-  says: "Three replicas don’t protect your data if you replace every node in turn without waiting for each to get its data.",
+  description:
+    "Three replicas don’t protect your data if you replace every node in turn without waiting for each to get its data.",
   experiment: rollingReplacement,
   parameters: { every: 10 },
   expect: differs("lost", { ...nothingLost, by: 800 }),
   label: "One every ten minutes",
   control: {
     label: "One every hour",
-    says: "Each new machine has all its data before the next one is replaced.",
+    description: "Each new machine has all its data before the next one is replaced.",
     parameters: { every: 60 },
     expect: agrees("lost", { ...nothingLost, within: 0.1 }),
   },

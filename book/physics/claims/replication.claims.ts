@@ -11,7 +11,7 @@ const noLoss = { value: 0, formula: "every acknowledged write is replicated", se
 const semiSynchronous = claim({
   id: "semi-synchronous-loses-the-last-minute",
   scene: lastMinuteScene,
-  says:
+  description:
     "If a primary stops waiting for its standby after ten seconds and then dies, every write it acknowledged " +
     "since then is lost.",
   experiment: lastMinute,
@@ -20,7 +20,7 @@ const semiSynchronous = claim({
   label: "Wait, then continue alone",
   control: {
     label: "Wait for either of two",
-    says:
+    description:
       "Each write waits until one of two standbys has it. Both are behind the same failed switch, so writes fail, " +
       "but none are lost.",
     parameters: { waits: "either", shared: true },
@@ -36,7 +36,7 @@ const semiSynchronous = claim({
 
 const zeroLagCanLoseWrites = claim({
   id: "a-failover-loses-what-never-arrived",
-  says:
+  description:
     "In a failover, a standby that reports no lag can lose the last ten seconds of writes, while one with ten " +
     "seconds of lag loses none.",
   experiment: deadPrimary,
@@ -45,7 +45,7 @@ const zeroLagCanLoseWrites = claim({
   label: "Stopped receiving",
   control: {
     label: "Stopped applying",
-    says: "The standby has the whole log on disk and applies it before the promotion completes.",
+    description: "The standby has the whole log on disk and applies it before the promotion completes.",
     parameters: { stops: "applying" },
     expect: agrees("lost", { ...noLoss, within: 1 }),
   },
@@ -60,14 +60,14 @@ const backlog = { value: 240, formula: "(6,000 − 20/s × 60 s) / 20/s", seeds:
 
 const slowCatchUp = claim({
   id: "a-minute-of-work-is-five-minutes-of-lag",
-  says: "After a one-minute job, a replica takes four more minutes to catch up.",
+  description: "After a one-minute job, a replica takes four more minutes to catch up.",
   experiment: replicaLag,
   parameters: { minutes: 1 },
   expect: agrees("behind", { ...backlog, within: 15 }),
   label: "All in one minute",
   control: {
     label: "Spread over ten minutes",
-    says: "The same rows are written more slowly than the replica can apply them, so it keeps up.",
+    description: "The same rows are written more slowly than the replica can apply them, so it keeps up.",
     parameters: { minutes: 10 },
     expect: differs("behind", { ...backlog, by: 200 }),
   },
@@ -81,14 +81,14 @@ const writesDuringPartition = { value: 430, formula: "43 s × 10 writes/s", seed
 
 const splitBrain = claim({
   id: "two-servers-both-lead",
-  says: "When a primary and its standby are partitioned, both accept writes, and one side’s writes are lost.",
+  description: "When a primary and its standby are partitioned, both accept writes, and one side’s writes are lost.",
   experiment: partitionedPair,
   parameters: { votes: false },
   expect: agrees("gone", { ...writesDuringPartition, within: 1 }),
   label: "Just two servers",
   control: {
     label: "A third server votes",
-    says:
+    description:
       "A primary that can’t reach any other server for 2 s stops accepting writes. Users on its side get errors, " +
       "and almost nothing is lost.",
     parameters: { votes: true },
@@ -104,14 +104,16 @@ const conflictingRows = { value: 25, formula: "100 rows × 50% × 50%", seeds: 4
 
 const multiLeaderDiverges = claim({
   id: "two-leaders-swap-their-values",
-  says: "Two servers that blindly apply each other’s changes diverge permanently on every row that both of them changed.",
+  description:
+    "Two servers that blindly apply each other’s changes diverge permanently on every row that both of them changed.",
   experiment: twoLeaders,
   parameters: { changed: 50 },
   expect: agrees("differ", { ...conflictingRows, within: 1 }),
   label: "Apply every change",
   control: {
     label: "Last write wins",
-    says: "Both servers keep the later change, so they converge. The other change is lost, even though it was acknowledged.",
+    description:
+      "Both servers keep the later change, so they converge. The other change is lost, even though it was acknowledged.",
     parameters: { changed: 50, newest: true },
     expect: differs("differ", { ...conflictingRows, by: 20 }),
   },
@@ -129,14 +131,15 @@ const multiLeaderDiverges = claim({
 
 const nonMonotonicReads = claim({
   id: "any-copy-shows-new-then-old",
-  says: "If any replica can serve reads, users can see a new value and then the old one again, even when nothing fails.",
+  description:
+    "If any replica can serve reads, users can see a new value and then the old one again, even when nothing fails.",
   experiment: readAnyReplica,
   parameters: { mistake: "anyone-answers-queries" },
   expect: violated("linearizable", { seeds: 400, atLeast: 30 }),
   label: "Read from any replica",
   control: {
     label: "Read from the tail",
-    says: "Anything the tail has is on every replica, so its reads never go backward.",
+    description: "Anything the tail has is on every replica, so its reads never go backward.",
     parameters: { mistake: "none" },
     expect: holds("linearizable", { seeds: 400 }),
   },
@@ -151,14 +154,15 @@ const missedWrites = { value: 1_000, formula: "(4 h − 3 h) × 1,000/h", seeds:
 
 const hintsExpire = claim({
   id: "a-replica-misses-what-no-hint-kept",
-  says: "A replica that was down for four hours misses the last hour of writes, because hints are only stored for three.",
+  description:
+    "A replica that was down for four hours misses the last hour of writes, because hints are only stored for three.",
   experiment: hintedHandoff,
   parameters: { down: 4 },
   expect: agrees("lacks", { ...missedWrites, within: 10 }),
   label: "Hints only",
   control: {
     label: "Repair afterward",
-    says: "The replicas compare their data and copy over whatever is missing.",
+    description: "The replicas compare their data and copy over whatever is missing.",
     parameters: { down: 4, repair: true },
     expect: differs("lacks", { ...missedWrites, by: 900 }),
   },

@@ -11,14 +11,14 @@ const allWritesLost = {
 
 const oneFastClock = claim({
   id: "one-fast-clock-hides-a-minute-of-saves",
-  says: "After one write on a server whose clock is a minute fast, every write for the next minute is lost.",
+  description: "After one write on a server whose clock is a minute fast, every write for the next minute is lost.",
   experiment: fastClock,
   parameters: { clock: "wall" },
   expect: agrees("lost", { ...allWritesLost, within: 1 }),
   label: "Wall clock",
   control: {
     label: "Hybrid clock",
-    says: "Each server picks a timestamp later than any it has seen, so the later write wins.",
+    description: "Each server picks a timestamp later than any it has seen, so the later write wins.",
     parameters: { clock: "hybrid" },
     expect: differs("lost", { ...allWritesLost, by: 90 }),
   },
@@ -37,14 +37,15 @@ const invertedMessageRate = {
 
 const effectBeforeCause = claim({
   id: "logs-show-effects-before-causes",
-  says: "With clock errors of up to 5 ms, a log sorted by time shows a third of all messages arriving before they were sent.",
+  description:
+    "With clock errors of up to 5 ms, a log sorted by time shows a third of all messages arriving before they were sent.",
   experiment: sortedLog,
   parameters: { clock: "wall" },
   expect: agrees("backwards", { ...invertedMessageRate, within: 2 }),
   label: "Wall clock",
   control: {
     label: "Hybrid clock",
-    says: "Each message carries its timestamp, and the receiver advances its own clock past it.",
+    description: "Each message carries its timestamp, and the receiver advances its own clock past it.",
     parameters: { clock: "hybrid" },
     expect: differs("backwards", { ...invertedMessageRate, by: 25 }),
   },
@@ -62,14 +63,15 @@ const invertedWriteRate = {
 
 const skewReordersWrites = claim({
   id: "the-later-save-gets-the-earlier-time",
-  says: "With clock errors of up to 4 ms, the later of two writes 1 ms apart gets the earlier timestamp 38% of the time.",
+  description:
+    "With clock errors of up to 4 ms, the later of two writes 1 ms apart gets the earlier timestamp 38% of the time.",
   experiment: externalCausality,
   parameters: { waits: false },
   expect: agrees("reversed", { ...invertedWriteRate, within: 1 }),
   label: "Acknowledge immediately",
   control: {
     label: "Wait out the uncertainty",
-    says: "The first write is acknowledged after 8 ms, once its timestamp is in the past on every clock.",
+    description: "The first write is acknowledged after 8 ms, once its timestamp is in the past on every clock.",
     parameters: { waits: true },
     expect: differs("reversed", { ...invertedWriteRate, by: 30 }),
   },
@@ -91,14 +93,14 @@ const lostUpdateRate = {
 
 const lostUpdatesWithPerfectClocks = claim({
   id: "true-clocks-do-not-save-two-editors",
-  says: "Even with perfect clocks, a fifth of the saves on a busy settings page undo someone else’s change.",
+  description: "Even with perfect clocks, a fifth of the saves on a busy settings page undo someone else’s change.",
   experiment: settingsPage,
   parameters: { versions: false },
   expect: agrees("overwritten", { ...lostUpdateRate, within: 1 }),
   label: "Last write wins",
   control: {
     label: "Check the version",
-    says: "A save based on an old version is rejected, and its author starts over from the new one.",
+    description: "A save based on an old version is rejected, and its author starts over from the new one.",
     parameters: { versions: true },
     expect: differs("overwritten", { ...lostUpdateRate, by: 15 }),
   },

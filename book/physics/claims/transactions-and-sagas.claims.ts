@@ -13,7 +13,7 @@ const balance = { value: 100, formula: "the account’s balance", seeds: 60 } as
 
 const overdrawn = claim({
   id: "ten-requests-overdraw-an-account",
-  says:
+  description:
     "If a service reads a balance, checks it, and then writes the new one, ten simultaneous requests can withdraw " +
     "several times the balance.",
   experiment: withdrawals,
@@ -22,7 +22,7 @@ const overdrawn = claim({
   label: "Read, check, write",
   control: {
     label: "One conditional update",
-    says: "The database checks and updates the balance in one step, so the second request finds nothing left.",
+    description: "The database checks and updates the balance in one step, so the second request finds nothing left.",
     parameters: { conditional: true },
     expect: agrees("paid", { ...balance, within: 0.1 }),
   },
@@ -38,14 +38,15 @@ const overlap = { value: 64, formula: "1 − (1 − 20 ms / 50 ms)²", seeds: 30
 
 const writeSkew = claim({
   id: "a-snapshot-does-not-keep-a-rule",
-  says: "Under snapshot isolation, two checkouts that each find no earlier order can both get the first-order discount.",
+  description:
+    "Under snapshot isolation, two checkouts that each find no earlier order can both get the first-order discount.",
   experiment: firstOrderDiscount,
   parameters: { serializable: false },
   expect: agrees("dark", { ...overlap, within: 1 }),
   label: "Snapshot isolation",
   control: {
     label: "Serializable",
-    says: "The database aborts one of the two. It retries, finds the other order, and charges full price.",
+    description: "The database aborts one of the two. It retries, finds the other order, and charges full price.",
     parameters: { serializable: true },
     expect: differs("dark", { ...overlap, by: 60 }),
   },
@@ -66,7 +67,7 @@ const invoicesInDoubt = {
 
 const inDoubtLocksBlockSales = claim({
   id: "an-absent-coordinator-stops-others",
-  says:
+  description:
     "Across ten products with one stock row each, two in-doubt purchases block more than a quarter of invoiced orders, " +
     "which don’t use the coordinator at all.",
   experiment: lockedRows,
@@ -75,7 +76,7 @@ const inDoubtLocksBlockSales = claim({
   label: "Down for ten minutes",
   control: {
     label: "Replicated coordinator",
-    says:
+    description:
       "Another server takes over with all the decisions, usually before customers give up. In about one run in " +
       "twenty, the election takes longer than that.",
     parameters: { away: 600, replicated: true },
@@ -89,14 +90,14 @@ const inDoubtLocksBlockSales = claim({
 
 const unilateralAbort = claim({
   id: "deciding-alone-splits-a-transfer",
-  says: "If an in-doubt participant aborts on its own, a transfer is applied to one account but not the other.",
+  description: "If an in-doubt participant aborts on its own, a transfer is applied to one account but not the other.",
   experiment: systemExperiment(twoPhaseCommitSystem),
   parameters: { mistake: "aborts-in-doubt" },
   expect: violated("atomic", { seeds: 200, atLeast: 100 }),
   label: "Give up after 50 ms",
   control: {
     label: "Wait for the decision",
-    says: "A participant that has voted yes keeps asking the coordinator for as long as it takes.",
+    description: "A participant that has voted yes keeps asking the coordinator for as long as it takes.",
     parameters: { mistake: "none" },
     expect: holds("atomic", { seeds: 200 }),
   },
@@ -113,14 +114,14 @@ const noLostSales = { value: 0, formula: "the smaller order always succeeds", se
 
 const competingSagasBothFail = claim({
   id: "a-saga-refuses-for-nothing",
-  says: "Two sagas competing for the same stock can both fail and leave it unsold.",
+  description: "Two sagas competing for the same stock can both fail and leave it unsold.",
   experiment: competingSagas,
   parameters: { scarceFirst: false },
   expect: differs("empty", { ...noLostSales, by: 30 }),
   label: "Stock first",
   control: {
     label: "Installer first",
-    says: "The order for five is rejected right away, before it holds anything that others want.",
+    description: "The order for five is rejected right away, before it holds anything that others want.",
     parameters: { scarceFirst: true },
     expect: agrees("empty", { ...noLostSales, within: 0.1 }),
   },
@@ -140,14 +141,15 @@ const yearOfCrashes = { value: 182.5, formula: "20 orders/s × 5 ms × 5 crashes
 
 const dualWriteLosesOrders = claim({
   id: "save-then-send-loses-orders",
-  says: "If a service commits an order and publishes it 5 ms later, crashes in between lose about 180 orders a year.",
+  description:
+    "If a service commits an order and publishes it 5 ms later, crashes in between lose about 180 orders a year.",
   experiment: commitThenPublish,
   parameters: { outbox: false },
   expect: agrees("lost", { ...yearOfCrashes, within: 8 }),
   label: "Commit, then send",
   control: {
     label: "With an outbox",
-    says:
+    description:
       "The message is committed with the order and resent until it’s marked as sent. Some arrive twice, but none " +
       "are lost.",
     parameters: { outbox: true },

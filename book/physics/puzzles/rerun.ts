@@ -42,6 +42,6 @@ export function rerun(position: Position, until: Microseconds): Rerun {
       if (time > plan.until || position.facts.size === 0) facts.set(handled!, cast.read(state));
     },
   });
-  if (run.alarm !== undefined) throw new Error(run.alarm.says, { cause: run.alarm.error });
+  if (run.alarm !== undefined) throw new Error(run.alarm.message, { cause: run.alarm.error });
   return { run, verdict, facts, stopped };
 }

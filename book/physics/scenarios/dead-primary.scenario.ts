@@ -84,7 +84,7 @@ export const deadPrimary: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: 5, to: 5 + stoppedSeconds, label: "the standby has stopped" }],
-      says: `The standby stops ${stops} the log ${stoppedSeconds} s before the primary dies.`,
+      description: `The standby stops ${stops} the log ${stoppedSeconds} s before the primary dies.`,
     };
   },
 });

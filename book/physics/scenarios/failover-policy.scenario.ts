@@ -116,7 +116,7 @@ const oneYear = smallModel({
 });
 
 export const failoverPolicy: AnyExperiment = withBound(oneYear, "tolerable", {
-  says: "A year's failed requests add up to at most 75 minutes of traffic.",
+  description: "A year's failed requests add up to at most 75 minutes of traffic.",
   metric: "minutesLost",
   atMost: 75,
 });

@@ -83,7 +83,7 @@ export const grayFailure: AnyExperiment = defineExperiment({
       y: { label: "mean time", unit: "min", scale: "logarithmic" },
       series: [{ label: "three in a row", role: "reference", points }],
       here: values.fails,
-      says: "The lower the error rate, the longer it takes for three consecutive checks to fail.",
+      description: "The lower the error rate, the longer it takes for three consecutive checks to fail.",
     };
   },
 });
@@ -196,7 +196,7 @@ export const blackHole: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: breaksAt, to: duration, label: "one server is broken" }],
-      says: `${computeErrorRate(run).toFixed(0)}% of all requests fail.`,
+      description: `${computeErrorRate(run).toFixed(0)}% of all requests fail.`,
     };
   },
 });

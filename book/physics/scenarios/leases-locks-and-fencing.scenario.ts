@@ -40,7 +40,7 @@ export const lateWrites: AnyExperiment = scenario({
     nodes: 5,
     clients: 3,
     calls: { pause: milliseconds(120), timeout: seconds(1) },
-    lasts: duration,
+    duration,
     latency: exponential(milliseconds(5), milliseconds(1)),
     config: { term: milliseconds(term), retry: milliseconds(retryAfter) },
     faults: [
@@ -103,15 +103,15 @@ export const checkedOnce: AnyExperiment = defineExperiment({
     "it.",
   leavesOut: "Engineers who fix the record within the minute.",
   parameters: planParameters,
-  properties: { resolves: { says: "The name always has an address." } },
+  properties: { resolves: { description: "The name always has an address." } },
   metrics: { dark: { label: "time without an address", unit: "s", digits: 0 } },
   run(values, seed) {
     const { downtime, visiblePlans } = applyPlans(values, seed);
     const hash = new RunningHash();
     for (const plan of visiblePlans) hash.add(plan);
-    const says = `The name has no address for ${downtime.toFixed(1)} of ${minute} seconds.`;
+    const message = `The name has no address for ${downtime.toFixed(1)} of ${minute} seconds.`;
     return {
-      verdicts: { resolves: { verdict: downtime === 0 ? "holds" : "violated", says } },
+      verdicts: { resolves: { verdict: downtime === 0 ? "holds" : "violated", message } },
       metrics: { dark: downtime },
       traceHash: hash.digest(),
       events: minute,
@@ -135,7 +135,7 @@ export const checkedOnce: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: hangsAt, to: Math.min(writesAt, minute), label: "a worker hangs" }],
-      says: `Clients can't resolve the name for ${downtime.toFixed(1)} of ${minute} seconds.`,
+      description: `Clients can't resolve the name for ${downtime.toFixed(1)} of ${minute} seconds.`,
     };
   },
 });
@@ -215,7 +215,7 @@ export const leaseTerm: AnyExperiment = defineExperiment({
         },
       ],
       here: values.term,
-      says: `A healthy holder loses its lease ${computeExpectedLosses(values).toFixed(0)} times a month.`,
+      description: `A healthy holder loses its lease ${computeExpectedLosses(values).toFixed(0)} times a month.`,
     };
   },
 });

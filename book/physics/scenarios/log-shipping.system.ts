@@ -223,14 +223,14 @@ const server = defineNode<ServerState, Requests, Replies, Config>({
 export const logShipping = defineSystem<ServerState, Requests, Replies, Config>({
   id: "log-shipping",
   title: "A primary and its standbys",
-  says:
+  description:
     "A primary ships its log to standbys. When it goes silent, a failover tool promotes the standby that’s " +
     "furthest ahead.",
   leavesOut: "A deposed primary’s log is discarded. Two standbys at the same position could both be promoted.",
   source: "PostgreSQL documentation, Log-Shipping Standby Servers",
   node: server,
   config: { standbys: 2, copies: 1, patience: 0, takeover: 0, votes: 1, stops: 0, apply: 100 },
-  nodes: { default: 3, min: 2, max: 5, says: "n1 starts as the primary. The last servers may be vote-only." },
+  nodes: { default: 3, min: 2, max: 5, description: "n1 starts as the primary. The last servers may be vote-only." },
   clients: 3,
   operations: 10,
   workload: ({ clients, operations }) => ({
@@ -247,16 +247,16 @@ export const logShipping = defineSystem<ServerState, Requests, Replies, Config>(
   properties: [
     {
       id: "acknowledged-is-kept",
-      says: "The primary has every acknowledged write.",
+      description: "The primary has every acknowledged write.",
       judge({ history, nodes }) {
         const primaries = nodes.filter(({ up, state }) => up && state.role === "primary");
         if (primaries.length === 0) {
-          return { verdict: "unknown", says: "There’s no live primary, so the outcome depends on who takes over." };
+          return { verdict: "unknown", message: "There’s no live primary, so the outcome depends on who takes over." };
         }
         const surviving = new Set(primaries.flatMap(({ state }) => state.log));
         const lost = history.findIndex(({ outcome, input }) => outcome === "ok" && !surviving.has(Number(input)));
-        if (lost < 0) return { verdict: "holds", says: "No acknowledged write was lost." };
-        return { verdict: "violated", says: `Write ${String(history[lost]!.input)} was lost.`, operations: [lost] };
+        if (lost < 0) return { verdict: "holds", message: "No acknowledged write was lost." };
+        return { verdict: "violated", message: `Write ${String(history[lost]!.input)} was lost.`, operations: [lost] };
       },
     },
   ],

@@ -175,7 +175,7 @@ export const crashAfterOutage: AnyExperiment = scenario({
       nodes: 2,
       clients: 1,
       calls: { pause: seconds(10), timeout: seconds(1), asks: ["n2"] },
-      lasts: end,
+      duration: end,
       measuredFrom: crashedAt,
       config: {
         interval: seconds(1),

@@ -84,7 +84,7 @@ export const timedOutOrders: AnyExperiment = defineExperiment({
       y: { label: "executed", unit: "%", scale: "linear" },
       series: [{ label: "(1 − p) / (2 − p)", role: "reference", points }],
       here: values.lost,
-      says: "A timed-out order was executed if only its response was lost.",
+      description: "A timed-out order was executed if only its response was lost.",
     };
   },
 });
@@ -146,7 +146,7 @@ export const identicalTimeouts: AnyExperiment = defineExperiment({
     "votes. Messages take 4 to 6 ms.",
   leavesOut: "A server that has voted waits just as long as a candidate does. Nothing fails during the election.",
   parameters: electionParameters,
-  properties: { decides: { says: "A new leader is elected within a minute." } },
+  properties: { decides: { description: "A new leader is elected within a minute." } },
   metrics: {
     leaderless: { label: "time without a leader", unit: "s", digits: 1 },
     rounds: { label: "elections", unit: "", digits: 0 },
@@ -156,9 +156,9 @@ export const identicalTimeouts: AnyExperiment = defineExperiment({
     const hash = new RunningHash();
     hash.add(rounds);
     hash.add(Math.round(time * 1_000));
-    const says = `After ${(time / 1_000).toFixed(1)} s and ${rounds} elections, there is ${time < timeLimitMs ? "a" : "no"} new leader.`;
+    const message = `After ${(time / 1_000).toFixed(1)} s and ${rounds} elections, there is ${time < timeLimitMs ? "a" : "no"} new leader.`;
     return {
-      verdicts: { decides: { verdict: time < timeLimitMs ? "holds" : "violated", says } },
+      verdicts: { decides: { verdict: time < timeLimitMs ? "holds" : "violated", message } },
       metrics: { leaderless: time / 1_000, rounds },
       traceHash: hash.digest(),
       events: rounds * servers,
@@ -177,7 +177,7 @@ export const identicalTimeouts: AnyExperiment = defineExperiment({
       y: { label: "without a leader", unit: "s", scale: "logarithmic" },
       series: [{ label: "this run", role: "run", points }],
       here: values.spread,
-      says: "A little jitter in each server’s timeout determines whether they can agree on a leader.",
+      description: "A little jitter in each server’s timeout determines whether they can agree on a leader.",
     };
   },
 });

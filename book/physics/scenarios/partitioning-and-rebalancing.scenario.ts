@@ -261,7 +261,7 @@ export const rebalanceRate: AnyExperiment = scenario({
       nodes: servers.length + 1,
       clients: readers,
       calls: { pause: milliseconds(200), timeout: milliseconds(500), asks: servers },
-      lasts: rebalanceEnd,
+      duration: rebalanceEnd,
       measuredFrom: addedAt,
       latency: exponential(milliseconds(2), milliseconds(1)),
       config: { batch, repair: seconds(1), patience: milliseconds(200) },

@@ -87,7 +87,7 @@ export const replicaLag: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: jobStart, to: jobEnds, label: "the job" }],
-      says: `The replica falls up to ${maxLag.toFixed(0)} s behind and catches up ${behind.toFixed(0)} s after the job.`,
+      description: `The replica falls up to ${maxLag.toFixed(0)} s behind and catches up ${behind.toFixed(0)} s after the job.`,
     };
   },
 });

@@ -85,9 +85,9 @@ function runLastMinute(values: WaitValues, seed: number, record?: Recorder): Run
   if (record) recordLastMinute(record, writes, minute - values.away, minute);
   const acknowledged = count(writes, ({ isAcknowledged }) => isAcknowledged);
   const lost = count(writes, isLost);
-  const says = `${lost} of ${acknowledged} acknowledged writes are lost.`;
+  const message = `${lost} of ${acknowledged} acknowledged writes are lost.`;
   return {
-    verdicts: { kept: { verdict: lost === 0 ? "holds" : "violated", says } },
+    verdicts: { kept: { verdict: lost === 0 ? "holds" : "violated", message } },
     metrics: { confirmed: acknowledged, lost, refused: writes.length - acknowledged },
     traceHash,
     events,
@@ -103,7 +103,7 @@ export const lastMinute: AnyExperiment = defineExperiment({
     "that’s furthest ahead is promoted.",
   leavesOut: "The standby doesn’t come back before the primary dies. Nothing is recovered from the dead disk.",
   parameters: waitParameters,
-  properties: { kept: { says: "Every acknowledged write survives the failover." } },
+  properties: { kept: { description: "Every acknowledged write survives the failover." } },
   metrics: {
     confirmed: { label: "acknowledged writes", unit: "", digits: 0 },
     lost: { label: "lost acknowledged writes", unit: "", digits: 0 },
@@ -125,7 +125,7 @@ export const lastMinute: AnyExperiment = defineExperiment({
         { title: "Maximum write latency", unit: "s", series: [{ label: "latency", role: "run", values: latencies }] },
       ],
       spans: [{ from: minute - values.away, to: minute, label: "the standby is unreachable" }],
-      says: `The link fails ${values.away} s before the primary dies.`,
+      description: `The link fails ${values.away} s before the primary dies.`,
     };
   },
 });
@@ -233,7 +233,7 @@ export const partitionedPair: AnyExperiment = defineExperiment({
         },
       ],
       spans: [{ from: 0, to: values.cut, label: "partitioned" }],
-      says: `At most ${Math.max(0, ...leaders)} servers accept writes at once.`,
+      description: `At most ${Math.max(0, ...leaders)} servers accept writes at once.`,
     };
   },
 });
@@ -258,7 +258,7 @@ export const readAnyReplica: AnyExperiment = scenario({
     nodes: 4,
     clients: 5,
     calls: { pause: milliseconds(200), timeout: seconds(1), writes: 20, asks: ["n2", "n3", "n4"] },
-    lasts: seconds(5),
+    duration: seconds(5),
     latency: exponential(milliseconds(latencyMs), milliseconds(1)),
     // Timeouts are long enough that no server is declared dead.
     config: { ping: milliseconds(200), deadAfter: seconds(2), lease: seconds(1) },

@@ -8,14 +8,15 @@ const noSuccesses = { value: 0, formula: "no page is built within two seconds", 
 const stampede = claim({
   id: "one-expired-page-takes-the-site-down",
   scene: stampedeScene,
-  says: "When a popular page expires and the database accepts 100 concurrent queries, the stampede keeps it so busy that the page is never cached again. With 20, it is.",
+  description:
+    "When a popular page expires and the database accepts 100 concurrent queries, the stampede keeps it so busy that the page is never cached again. With 20, it is.",
   experiment: expiredEntry,
   parameters: { connections: 100, together: false },
   expect: agrees("answered", { ...noSuccesses, within: 0.1 }),
   label: "100 connections",
   control: {
     label: "20 connections",
-    says: "The database builds at most 20 pages at once, each in a second, and the first one fills the cache.",
+    description: "The database builds at most 20 pages at once, each in a second, and the first one fills the cache.",
     parameters: { connections: 20, together: false },
     expect: differs("answered", { ...noSuccesses, by: 95 }),
   },
@@ -36,14 +37,15 @@ const staleRefillRate = { value: 80, formula: "40/s ÷ (40/s + 1 ÷ 0.1 s)", see
 
 const invalidationRace = claim({
   id: "a-deleted-entry-comes-back-old",
-  says: "If the cache is filled from a replica, the old value comes back after four out of five updates, even though the entry was deleted.",
+  description:
+    "If the cache is filled from a replica, the old value comes back after four out of five updates, even though the entry was deleted.",
   experiment: deletedEntry,
   parameters: { again: false },
   expect: agrees("old", { ...staleRefillRate, within: 1.5 }),
   label: "Delete once",
   control: {
     label: "Delete again after 5 s",
-    says: "By then, the replica has the new price, so the old one is served for five seconds at most.",
+    description: "By then, the replica has the new price, so the old one is served for five seconds at most.",
     parameters: { again: true },
     expect: differs("old", { ...staleRefillRate, by: 75 }),
   },
@@ -57,14 +59,15 @@ const stillFresh = { value: 7.83, formula: "60 s ÷ (60 s + 16.7 s) × 30 s ÷ 3
 
 const serveStale = claim({
   id: "old-answers-hide-an-outage",
-  says: "A cache that can serve stale entries gets its clients through a five-minute database outage. One that can't fails almost all their reads.",
+  description:
+    "A cache that can serve stale entries gets its clients through a five-minute database outage. One that can't fails almost all their reads.",
   experiment: originOutage,
   parameters: { old: false },
   expect: agrees("answered", { ...stillFresh, within: 0.3 }),
   label: "Fresh entries only",
   control: {
     label: "Serve stale",
-    says: "The cache keeps serving what it has until it can get something newer.",
+    description: "The cache keeps serving what it has until it can get something newer.",
     parameters: { old: true },
     expect: differs("answered", { ...stillFresh, by: 90 }),
   },
@@ -83,14 +86,15 @@ const noneTooOld = { value: 0, formula: "each cache keeps a page for five minute
 
 const ttlsAddUp = claim({
   id: "ages-of-caches-add-up",
-  says: "Behind three caches that each have a five-minute TTL, more than a third of visitors see a page older than five minutes.",
+  description:
+    "Behind three caches that each have a five-minute TTL, more than a third of visitors see a page older than five minutes.",
   experiment: cacheChain,
   parameters: { age: false },
   expect: differs("older", { ...noneTooOld, by: 25 }),
   label: "Each counts from zero",
   control: {
     label: "Honor the Age header",
-    says: "Each cache counts the time the page has already spent in the others.",
+    description: "Each cache counts the time the page has already spent in the others.",
     parameters: { age: true },
     expect: agrees("older", { ...noneTooOld, within: 0.1 }),
   },

@@ -12,14 +12,14 @@ const noneLost = { value: 0, formula: "every command arrives", seeds: 30 } as co
 
 const natDropsIdleConnections = claim({
   id: "default-keepalive-is-too-late",
-  says: "With Linux’s default keepalive time, most commands to a mostly idle device behind a NAT don’t arrive.",
+  description: "With Linux’s default keepalive time, most commands to a mostly idle device behind a NAT don’t arrive.",
   experiment: idleDevices,
   parameters: { keepalive: 7_200 },
   expect: differs("lost", { ...noneLost, by: 90 }),
   label: "Default keepalive",
   control: {
     label: "Keepalive every minute",
-    says: "Probes reset the NAT’s idle timer, so the connection stays open.",
+    description: "Probes reset the NAT’s idle timer, so the connection stays open.",
     parameters: { keepalive: 60 },
     expect: agrees("lost", { ...noneLost, within: 0.1 }),
   },
@@ -39,14 +39,14 @@ const failoverOnly = { value: 30, formula: "the 30 s failover", seeds: 30 } as c
 
 const halfOpenPool = claim({
   id: "a-pool-outlasts-the-failover",
-  says: "After a 30-second failover, a pool of half-open connections keeps a service down for about 15 minutes.",
+  description: "After a 30-second failover, a pool of half-open connections keeps a service down for about 15 minutes.",
   experiment: poolAfterFailover,
   parameters: { giveUp: 924 },
   expect: differs("outage", { ...failoverOnly, by: 850 }),
   label: "Linux defaults",
   control: {
     label: "TCP_USER_TIMEOUT of 30 s",
-    says: "The kernel closes the dead connections, and the pool replaces them.",
+    description: "The kernel closes the dead connections, and the pool replaces them.",
     parameters: { giveUp: 30 },
     expect: agrees("outage", { ...failoverOnly, within: 1 }),
   },
@@ -60,14 +60,14 @@ const databaseOnly = { value: 45, formula: "the 45 s database outage", seeds: 30
 
 const livenessProbeExtendsOutage = claim({
   id: "liveness-probes-prolong-an-outage",
-  says: "A liveness probe that queries the database restarts every server and triples a 45-second outage.",
+  description: "A liveness probe that queries the database restarts every server and triples a 45-second outage.",
   experiment: livenessProbes,
   parameters: { deep: true },
   expect: differs("outage", { ...databaseOnly, by: 90 }),
   label: "Probe queries the database",
   control: {
     label: "Probe checks the process",
-    says: "The servers keep running and recover as soon as the database does.",
+    description: "The servers keep running and recover as soon as the database does.",
     parameters: { deep: false },
     expect: agrees("outage", { ...databaseOnly, within: 1 }),
   },
@@ -81,14 +81,14 @@ const lateRequests = { value: 2_000, formula: "20 servers × 50 requests/s × 2 
 
 const abruptShutdownDropsRequests = claim({
   id: "finishing-requests-is-not-enough",
-  says: "A server that closes its port on SIGTERM drops requests, even if it finishes all those in flight.",
+  description: "A server that closes its port on SIGTERM drops requests, even if it finishes all those in flight.",
   experiment: rollingDeployment,
   parameters: { delay: 0 },
   expect: agrees("failed", { ...lateRequests, within: 30 }),
   label: "Close the port immediately",
   control: {
     label: "Keep serving for 5 s",
-    says: "The server keeps accepting requests until the load balancer has stopped sending them.",
+    description: "The server keeps accepting requests until the load balancer has stopped sending them.",
     parameters: { delay: 5 },
     expect: differs("failed", { ...lateRequests, by: 1_999 }),
   },

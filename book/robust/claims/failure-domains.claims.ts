@@ -8,14 +8,15 @@ const allServersFail = { value: 100, formula: "1,001 peers need more than 1,000 
 
 const oneServerTooMany = claim({
   id: "one-server-too-many-stops-all",
-  says: "If each server keeps a thread for every other server and is limited to 1,000 threads, the 1,002nd server takes them all down.",
+  description:
+    "If each server keeps a thread for every other server and is limited to 1,000 threads, the 1,002nd server takes them all down.",
   experiment: threadPerPeer,
   parameters: { servers: 1_002, cells: 1 },
   expect: agrees("failed", { ...allServersFail, within: 0.5 }),
   label: "One cell",
   control: {
     label: "Ten cells",
-    says: "The servers are split into ten cells that know nothing about each other.",
+    description: "The servers are split into ten cells that know nothing about each other.",
     parameters: { servers: 1_002, cells: 10 },
     expect: differs("failed", { ...allServersFail, by: 90 }),
   },
@@ -37,7 +38,8 @@ const pairs = (8 * 7) / 2;
 const shuffledShards = claim({
   id: "one-in-twenty-eight",
   scene: shuffleShardingScene,
-  says: "If each tenant gets two of eight instances, a tenant that crashes both of its own takes down one in 28 of the others.",
+  description:
+    "If each tenant gets two of eight instances, a tenant that crashes both of its own takes down one in 28 of the others.",
   experiment: shuffleSharding,
   parameters: { instances: 8, shard: 2 },
   expect: agrees("harmed", { value: 100 / pairs, formula: "1 / C(8, 2)", within: 0.2, seeds: 100 }),
@@ -46,7 +48,7 @@ const shuffledShards = claim({
   control: {
     inFigure: "all eight shared",
     label: "All eight shared",
-    says: "One tenant's poison pill takes down everyone.",
+    description: "One tenant's poison pill takes down everyone.",
     parameters: { instances: 8, shard: 8 },
     expect: differs("harmed", { value: 100 / pairs, formula: "1 / C(8, 2)", by: 90, seeds: 100 }),
   },
@@ -57,14 +59,15 @@ const shuffledShards = claim({
 
 const fullShardsFail = claim({
   id: "full-shards-pass-the-failure-on",
-  says: "When two of eight servers at 85% utilization go down, fewer than 90% of requests succeed, even though almost no customer has lost both servers.",
+  description:
+    "When two of eight servers at 85% utilization go down, fewer than 90% of requests succeed, even though almost no customer has lost both servers.",
   experiment: fullShards,
   parameters: { busy: 85 },
   expect: violated("serves", { seeds: 5, atLeast: 5 }),
   label: "85% utilization",
   control: {
     label: "60% utilization",
-    says: "At 60% utilization, the servers have enough headroom to absorb the load from the two that are down.",
+    description: "At 60% utilization, the servers have enough headroom to absorb the load from the two that are down.",
     parameters: { busy: 60 },
     expect: holds("serves", { seeds: 5 }),
   },
@@ -82,14 +85,15 @@ const fullShardsFail = claim({
 
 const hungDependencyNeedsBulkhead = claim({
   id: "news-that-nobody-needs-stop-all",
-  says: "When an optional news service hangs, every page that shows news hangs too, unless a bulkhead limits how many threads can wait for it.",
+  description:
+    "When an optional news service hangs, every page that shows news hangs too, unless a bulkhead limits how many threads can wait for it.",
   experiment: hungNewsService,
   parameters: { own: false },
   expect: violated("serves", { seeds: 5, atLeast: 5 }),
   label: "One shared thread pool",
   control: {
     label: "Eight threads for news",
-    says: "At most eight threads per server can wait for news.",
+    description: "At most eight threads per server can wait for news.",
     parameters: { own: true },
     expect: holds("serves", { seeds: 5 }),
   },

@@ -14,7 +14,7 @@ const fullStop = { ...baseCase, dipCapacity: 0 } as const;
 
 const lowLoad = claim({
   id: "low-load-is-stable",
-  says: "At 20 requests/s, the same service with the same retries recovers from a complete 10 s stop.",
+  description: "At 20 requests/s, the same service with the same retries recovers from a complete 10 s stop.",
   experiment: retryStorm,
   parameters: { ...fullStop, offered: 20 },
   expect: alwaysRecovers(manySeeds),
@@ -23,7 +23,8 @@ const lowLoad = claim({
   control: {
     inFigure: "at 40 requests/s",
     label: "40 requests per second",
-    says: "Forty requests with four attempts each make 160 attempts/s against a capacity of 100, so it stays down.",
+    description:
+      "Forty requests with four attempts each make 160 attempts/s against a capacity of 100, so it stays down.",
     parameters: { ...fullStop, offered: 40 },
     expect: neverRecovers(manySeeds),
   },
@@ -36,7 +37,8 @@ const lowLoad = claim({
 
 const shortQueue = claim({
   id: "short-queue-recovers",
-  says: "With a 50-request queue, which drains in 0.5 s, and a 1 s timeout, goodput recovers even though every client retries.",
+  description:
+    "With a 50-request queue, which drains in 0.5 s, and a 1 s timeout, goodput recovers even though every client retries.",
   experiment: retryStorm,
   parameters: { ...baseCase, queueBound: 50 },
   expect: alwaysRecovers(manySeeds),
@@ -45,7 +47,7 @@ const shortQueue = claim({
   control: {
     inFigure: "with a queue of 1,000",
     label: "A queue of 1,000",
-    says: "A full queue takes 10 s to drain, so clients time out long before they're served.",
+    description: "A full queue takes 10 s to drain, so clients time out long before they're served.",
     parameters: { ...baseCase, queueBound: 1_000 },
     expect: neverRecovers(manySeeds),
   },
@@ -59,7 +61,7 @@ const shortQueue = claim({
 
 const newestFirst = claim({
   id: "newest-first-recovers",
-  says: "With LIFO ordering, goodput recovers despite the same long queue and the same retries.",
+  description: "With LIFO ordering, goodput recovers despite the same long queue and the same retries.",
   experiment: retryStorm,
   parameters: { ...baseCase, order: "lifo" },
   expect: alwaysRecovers(manySeeds),
@@ -68,7 +70,7 @@ const newestFirst = claim({
   control: {
     inFigure: "oldest first",
     label: "Oldest first (FIFO)",
-    says: "The oldest request is served first, and its client has always timed out already.",
+    description: "The oldest request is served first, and its client has always timed out already.",
     parameters: { ...baseCase, order: "fifo" },
     expect: neverRecovers(manySeeds),
   },
@@ -81,7 +83,8 @@ const newestFirst = claim({
 
 const deadlinesAlone = claim({
   id: "deadlines-alone-are-not-enough",
-  says: "Dropping requests that are past their deadline isn't enough with a FIFO queue: goodput doesn't recover.",
+  description:
+    "Dropping requests that are past their deadline isn't enough with a FIFO queue: goodput doesn't recover.",
   experiment: retryStorm,
   parameters: { ...baseCase, dropsExpired: true },
   expect: neverRecovers(seeds),
@@ -90,7 +93,7 @@ const deadlinesAlone = claim({
   control: {
     inFigure: "newest first",
     label: "Also serve newest first",
-    says: "A request is served immediately or not at all, and goodput recovers.",
+    description: "A request is served immediately or not at all, and goodput recovers.",
     parameters: { ...baseCase, dropsExpired: true, order: "lifo" },
     expect: alwaysRecovers(seeds),
   },

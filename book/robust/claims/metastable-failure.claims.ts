@@ -18,7 +18,8 @@ const attemptsPerRequest = 1 + retries;
 const dipWithNaiveRetries = claim({
   id: "dip-with-naive-retries",
   scene: retryStormScene,
-  says: "At 80 requests/s against a capacity of 100, goodput doesn't recover from a 10 s dip to 40 if every failure is retried up to three times. With a 10% retry budget, it does.",
+  description:
+    "At 80 requests/s against a capacity of 100, goodput doesn't recover from a 10 s dip to 40 if every failure is retried up to three times. With a 10% retry budget, it does.",
   experiment: retryStorm,
   parameters: baseCase,
   expect: neverRecovers(manySeeds),
@@ -26,7 +27,7 @@ const dipWithNaiveRetries = claim({
   inFigure: "every failure retried",
   control: {
     label: "10% retry budget",
-    says: "Retries stop once they exceed 10% of requests, so the queue drains and goodput recovers.",
+    description: "Retries stop once they exceed 10% of requests, so the queue drains and goodput recovers.",
     inFigure: "with a retry budget",
     parameters: { ...baseCase, policy: "budget", budget: 10 },
     expect: alwaysRecovers(manySeeds),
@@ -45,7 +46,7 @@ const dipWithNaiveRetries = claim({
 
 const zeroGoodput = claim({
   id: "busy-and-useless",
-  says: "A minute after the dip, with full capacity restored and the queue full, goodput is 0 requests/s.",
+  description: "A minute after the dip, with full capacity restored and the queue full, goodput is 0 requests/s.",
   experiment: retryStorm,
   parameters: baseCase,
   expect: agrees("goodput", {
@@ -59,7 +60,7 @@ const zeroGoodput = claim({
   control: {
     inFigure: "with a retry budget",
     label: "10% retry budget",
-    says: "All 80 requests/s are served in time.",
+    description: "All 80 requests/s are served in time.",
     parameters: { ...baseCase, policy: "budget", budget: 10 },
     expect: differs("goodput", { value: 0, formula: "the collapsed state", by: 75, seeds }),
   },
@@ -71,7 +72,8 @@ const zeroGoodput = claim({
 
 const fourfoldAmplification = claim({
   id: "every-request-four-times",
-  says: "After the collapse, each of the 80 requests/s reaches the service four times, making 320 attempts/s against a capacity of 100.",
+  description:
+    "After the collapse, each of the 80 requests/s reaches the service four times, making 320 attempts/s against a capacity of 100.",
   experiment: retryStorm,
   parameters: baseCase,
   expect: agrees("amplification", { value: attemptsPerRequest, formula: "1 + retries", within: 0.05, seeds }),
@@ -80,7 +82,7 @@ const fourfoldAmplification = claim({
   control: {
     inFigure: "with a retry budget",
     label: "10% retry budget",
-    says: "Once the service recovers, each request takes one attempt.",
+    description: "Once the service recovers, each request takes one attempt.",
     parameters: { ...baseCase, policy: "budget", budget: 10 },
     expect: differs("amplification", { value: attemptsPerRequest, formula: "1 + retries", by: 2, seeds }),
   },
@@ -100,7 +102,8 @@ const fourfoldAmplification = claim({
 
 const budgetMustFit = claim({
   id: "budget-must-fit-the-headroom",
-  says: "A 30% retry budget is too large here: 80 requests/s plus 30% is 104 attempts/s against a capacity of 100.",
+  description:
+    "A 30% retry budget is too large here: 80 requests/s plus 30% is 104 attempts/s against a capacity of 100.",
   experiment: retryStorm,
   parameters: { ...baseCase, policy: "budget", budget: 30 },
   expect: neverRecovers(seeds),
@@ -109,7 +112,8 @@ const budgetMustFit = claim({
   control: {
     inFigure: "with a 10% budget",
     label: "10% retry budget",
-    says: "80 requests/s plus 10% is 88 attempts/s, which is below capacity, so the queue drains and goodput recovers.",
+    description:
+      "80 requests/s plus 10% is 88 attempts/s, which is below capacity, so the queue drains and goodput recovers.",
     parameters: { ...baseCase, policy: "budget", budget: 10 },
     expect: alwaysRecovers(seeds),
   },
@@ -122,7 +126,8 @@ const budgetMustFit = claim({
 
 const backoffAlone = claim({
   id: "back-off-alone-does-not-help",
-  says: "Replacing a fixed delay with exponential backoff and full jitter changes nothing here: each request still arrives four times, and goodput doesn't recover.",
+  description:
+    "Replacing a fixed delay with exponential backoff and full jitter changes nothing here: each request still arrives four times, and goodput doesn't recover.",
   experiment: retryStorm,
   parameters: { ...baseCase, backoff: "exponential" },
   expect: neverRecovers(seeds),
@@ -131,7 +136,7 @@ const backoffAlone = claim({
   control: {
     inFigure: "with a retry budget",
     label: "Backoff and a 10% budget",
-    says: "Sending fewer retries helps; sending the same number later doesn't.",
+    description: "Sending fewer retries helps; sending the same number later doesn't.",
     parameters: { ...baseCase, backoff: "exponential", policy: "budget", budget: 10 },
     expect: alwaysRecovers(seeds),
   },
@@ -144,7 +149,8 @@ const backoffAlone = claim({
 
 const triggerNotCause = claim({
   id: "trigger-is-not-the-cause",
-  says: "A five-second dip keeps the service down indefinitely, just like a ten-second one. Without a dip, it runs fine.",
+  description:
+    "A five-second dip keeps the service down indefinitely, just like a ten-second one. Without a dip, it runs fine.",
   experiment: retryStorm,
   parameters: { ...baseCase, dipSeconds: 5 },
   expect: neverRecovers(seeds),
@@ -153,7 +159,7 @@ const triggerNotCause = claim({
   control: {
     inFigure: "without the dip",
     label: "No bad seconds",
-    says: "There's nothing wrong with this service at this load until something disturbs it.",
+    description: "There's nothing wrong with this service at this load until something disturbs it.",
     parameters: { ...baseCase, dipSeconds: 0 },
     expect: alwaysRecovers(seeds),
   },

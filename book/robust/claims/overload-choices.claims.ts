@@ -15,14 +15,15 @@ const noSuccesses = { value: 0, formula: "every response is late", seeds } as co
 
 const rateLimitMissesSlowWork = claim({
   id: "a-rate-limit-misses-slow-work",
-  says: "When each request takes three times as long, a rate limit admits all of them and none finishes in time.",
+  description:
+    "When each request takes three times as long, a rate limit admits all of them and none finishes in time.",
   experiment: slowerWork,
   parameters: { inside: false },
   expect: agrees("answered", { ...noSuccesses, within: 0.1 }),
   label: "Rate limit: 100 per second",
   control: {
     label: "Concurrency limit: queue of 10",
-    says: "The service rejects what it can't handle right now and serves the rest in time.",
+    description: "The service rejects what it can't handle right now and serves the rest in time.",
     parameters: { inside: true },
     expect: differs("answered", { ...noSuccesses, by: 35 }),
   },
@@ -43,14 +44,15 @@ const halfServed = { value: 50, formula: "100/s ÷ 200/s", seeds } as const;
 const loginsNeedPriority = claim({
   id: "statistics-take-the-place-of-logins",
   scene: loginsScene,
-  says: "At twice its capacity, a service fails half of all logins, even though it has enough capacity for every one of them.",
+  description:
+    "At twice its capacity, a service fails half of all logins, even though it has enough capacity for every one of them.",
   experiment: loginsAndStatistics,
   parameters: { ranked: false },
   expect: agrees("logins", { ...halfServed, within: 1 }),
   label: "No priorities",
   control: {
     label: "Logins first",
-    says: "Statistics are shed while there's still room for logins.",
+    description: "Statistics are shed while there's still room for logins.",
     parameters: { ranked: true },
     expect: differs("logins", { ...halfServed, by: 45 }),
   },
@@ -65,14 +67,15 @@ const randomSheddingRate = { value: 7.24, formula: "p⁴, where p + p² + p³ + 
 
 const randomSheddingBreaksPages = claim({
   id: "refusing-by-chance-wastes-pages",
-  says: "If a page needs four calls and there's capacity for a quarter of the pages, random shedding completes one page in fourteen.",
+  description:
+    "If a page needs four calls and there's capacity for a quarter of the pages, random shedding completes one page in fourteen.",
   experiment: pagesOfFourCalls,
   parameters: { byPerson: false },
   expect: agrees("complete", { ...randomSheddingRate, within: 0.3 }),
   label: "Shed at random",
   control: {
     label: "Shed by user",
-    says: "A user whose first call succeeds gets the other three too.",
+    description: "A user whose first call succeeds gets the other three too.",
     parameters: { byPerson: true },
     expect: differs("complete", { ...randomSheddingRate, by: 15 }),
   },
@@ -86,14 +89,14 @@ const catchUpMinutes = { value: 261, formula: "29 min × 90 ms ÷ (100 ms − 90
 
 const backlogKeepsDataStale = claim({
   id: "half-an-hour-costs-half-a-day",
-  says: "After a 30-minute outage, a database with 10% headroom shows stale readings for more than four hours.",
+  description: "After a 30-minute outage, a database with 10% headroom shows stale readings for more than four hours.",
   experiment: readingsBacklog,
   parameters: { newest: false },
   expect: agrees("behind", { ...catchUpMinutes, within: 12 }),
   label: "Keep every reading",
   control: {
     label: "Keep only the newest",
-    says: "The queue holds only one reading per access point, so it drains within a minute.",
+    description: "The queue holds only one reading per access point, so it drains within a minute.",
     parameters: { newest: true },
     expect: differs("behind", { ...catchUpMinutes, by: 250 }),
   },
@@ -112,14 +115,15 @@ const othersUnaffected = { value: 100, formula: "the other customers' 60/s fit w
 
 const noisyNeighbor = claim({
   id: "one-import-starves-the-others",
-  says: "When one customer sends three times a service's capacity, about three-quarters of everyone else's requests are rejected.",
+  description:
+    "When one customer sends three times a service's capacity, about three-quarters of everyone else's requests are rejected.",
   experiment: bulkImport,
   parameters: { inTurn: false },
   expect: differs("others", { ...othersUnaffected, by: 70 }),
   label: "One shared queue",
   control: {
     label: "Fair queueing",
-    says: "The import fills its own queue and waits there.",
+    description: "The import fills its own queue and waits there.",
     parameters: { inTurn: true },
     expect: agrees("others", { ...othersUnaffected, within: 1 }),
   },

@@ -8,7 +8,7 @@ const attempts = 3;
 
 const retriesMultiply = claim({
   id: "retries-multiply",
-  says: "Five layers making three attempts each turn one request into 243 requests to the failing service.",
+  description: "Five layers making three attempts each turn one request into 243 requests to the failing service.",
   experiment: retryAmplification,
   parameters: { layers, attempts, where: "all" },
   expect: agrees("amplification", { value: attempts ** layers, formula: "3⁵", within: 0.001, seeds: 30 }),
@@ -17,7 +17,7 @@ const retriesMultiply = claim({
   control: {
     inFigure: "only the top layer retries",
     label: "Only the top layer retries",
-    says: "Three requests instead of 243.",
+    description: "Three requests instead of 243.",
     parameters: { layers, attempts, where: "first" },
     expect: differs("amplification", { value: attempts ** layers, formula: "3⁵", by: 200, seeds: 30 }),
   },
@@ -29,7 +29,7 @@ const retriesMultiply = claim({
 
 const boundBelowTimeout = claim({
   id: "bound-below-patience",
-  says: "At 150% load, no work is wasted if the maximum queue wait is half the client timeout.",
+  description: "At 150% load, no work is wasted if the maximum queue wait is half the client timeout.",
   experiment: queueBound,
   parameters: { boundMs: 500, deadlineMs: 1_000, load: 150 },
   expect: holds("useful", { seeds: 100 }),
@@ -38,7 +38,7 @@ const boundBelowTimeout = claim({
   control: {
     inFigure: "at most 2 s",
     label: "Queue of at most 2 s",
-    says: "Every client times out before it's served, so all the work is wasted and no one gets a response.",
+    description: "Every client times out before it's served, so all the work is wasted and no one gets a response.",
     parameters: { boundMs: 2_000, deadlineMs: 1_000, load: 150 },
     expect: violated("useful", { seeds: 100, atLeast: 100 }),
   },
@@ -50,7 +50,8 @@ const boundBelowTimeout = claim({
 
 const lostCache = claim({
   id: "lost-cache-stays-lost",
-  says: "A database that can handle 30% of requests is enough behind a cache. Once the cache is emptied, the service doesn't recover: the database queue takes 20 s, callers time out after half a second, and no response arrives in time to refill the cache.",
+  description:
+    "A database that can handle 30% of requests is enough behind a cache. Once the cache is emptied, the service doesn't recover: the database queue takes 20 s, callers time out after half a second, and no response arrives in time to refill the cache.",
   experiment: cacheLoss,
   parameters: { capacity: 30, waitMs: 20_000 },
   expect: violated("recovers", { seeds: 50, atLeast: 50 }),
@@ -59,7 +60,7 @@ const lostCache = claim({
   control: {
     inFigure: "queue of 0.3 s",
     label: "A short queue",
-    says: "Every queued request is served in time, its response gets cached, and the load drops.",
+    description: "Every queued request is served in time, its response gets cached, and the load drops.",
     parameters: { capacity: 30, waitMs: 300 },
     expect: holds("recovers", { seeds: 50 }),
   },

@@ -8,14 +8,14 @@ const twoWindows = { value: 1_200, formula: "2 windows × 600 requests", seeds: 
 const fixedWindowBurst = claim({
   id: "fixed-windows-admit-double-bursts",
   scene: fixedWindowScene,
-  says: "A fixed window of 600 requests per minute admits 1,200 in ten seconds when a burst spans the reset.",
+  description: "A fixed window of 600 requests per minute admits 1,200 in ten seconds when a burst spans the reset.",
   experiment: windowBoundary,
   parameters: { bucket: false },
   expect: agrees("admitted", { ...twoWindows, within: 1 }),
   label: "Fixed window",
   control: {
     label: "Token bucket",
-    says: "The client gets the 100 tokens in the bucket, plus ten per second, no matter when it starts.",
+    description: "The client gets the 100 tokens in the bucket, plus ten per second, no matter when it starts.",
     parameters: { bucket: true },
     expect: differs("admitted", { ...twoWindows, by: 990 }),
   },
@@ -29,14 +29,14 @@ const fleetWideRate = { value: 500, formula: "20 servers × 25 per second", seed
 
 const localLimitsGrowWithFleet = claim({
   id: "local-limits-grow-with-the-fleet",
-  says: "A limit of 100 per second that was divided among four servers admits 500 once there are 20.",
+  description: "A limit of 100 per second that was divided among four servers admits 500 once there are 20.",
   experiment: localLimits,
   parameters: { shared: false },
   expect: agrees("admitted", { ...fleetWideRate, within: 1 }),
   label: "A bucket per server",
   control: {
     label: "One shared bucket",
-    says: "All servers draw on the same tokens, so the size of the fleet doesn’t matter.",
+    description: "All servers draw on the same tokens, so the size of the fleet doesn’t matter.",
     parameters: { shared: true },
     expect: differs("admitted", { ...fleetWideRate, by: 395 }),
   },
@@ -54,14 +54,15 @@ const erlangLoss = {
 
 const failOpenStillFails = claim({
   id: "failing-open-slowly-is-an-outage",
-  says: "A service that fails open after a one-second timeout still fails 81% of requests while its limiter hangs.",
+  description:
+    "A service that fails open after a one-second timeout still fails 81% of requests while its limiter hangs.",
   experiment: hungLimiter,
   parameters: { timeout: 1_000 },
   expect: agrees("failed", { ...erlangLoss, within: 0.5 }),
   label: "Fail open after 1 s",
   control: {
     label: "Fail open after 20 ms",
-    says: "Requests take a little longer, and there are enough spare workers to cover it.",
+    description: "Requests take a little longer, and there are enough spare workers to cover it.",
     parameters: { timeout: 20 },
     expect: differs("failed", { ...erlangLoss, by: 80 }),
   },
@@ -81,14 +82,16 @@ const remainingThroughput = { value: 22.22, formula: "(1,000 ms − 800 × 1 ms)
 
 const rejectionsCostCapacity = claim({
   id: "rejections-use-up-the-server",
-  says: "If a rejection costs a tenth of a request, a server at eight times its capacity serves only 22% of that capacity.",
+  description:
+    "If a rejection costs a tenth of a request, a server at eight times its capacity serves only 22% of that capacity.",
   experiment: costlyRejections,
   parameters: { throttle: false },
   expect: agrees("served", { ...remainingThroughput, within: 0.5 }),
   label: "Only the server rejects",
   control: {
     label: "Clients throttle too",
-    says: "Clients drop most of the excess themselves, so the server only rejects about one request for each it serves.",
+    description:
+      "Clients drop most of the excess themselves, so the server only rejects about one request for each it serves.",
     parameters: { throttle: true },
     expect: differs("served", { ...remainingThroughput, by: 60 }),
   },

@@ -8,14 +8,15 @@ const noSuccesses = { value: 0, formula: "every response is late", seeds: 30 } a
 const zoneLossOverloads = claim({
   id: "a-sixth-too-little-fails-everyone",
   scene: lostZoneScene,
-  says: "When a three-zone service at 80% utilization loses a zone, it's one-sixth short of capacity, and every request fails.",
+  description:
+    "When a three-zone service at 80% utilization loses a zone, it's one-sixth short of capacity, and every request fails.",
   experiment: lostZone,
   parameters: { busy: 80 },
   expect: agrees("answered", { ...noSuccesses, within: 0.1 }),
   label: "80% utilization",
   control: {
     label: "60% utilization",
-    says: "Two zones can carry the load of three, and no one notices the failure.",
+    description: "Two zones can carry the load of three, and no one notices the failure.",
     parameters: { busy: 60 },
     expect: differs("answered", { ...noSuccesses, by: 95 }),
   },
@@ -39,14 +40,14 @@ const peakBacklog = {
 
 const replicaFallsBehind = claim({
   id: "a-copy-that-keeps-up-is-hours-behind",
-  says: "A replica that's 25% faster than the average write rate is two and a half hours behind by evening.",
+  description: "A replica that's 25% faster than the average write rate is two and a half hours behind by evening.",
   experiment: crossRegionLag,
   parameters: { applies: 10 },
   expect: agrees("missing", { ...peakBacklog, within: 1 }),
   label: "Sized for the average",
   control: {
     label: "Sized for the peak",
-    says: "The replica keeps up at peak, so it's missing only the writes in flight.",
+    description: "The replica keeps up at peak, so it's missing only the writes in flight.",
     parameters: { applies: 14 },
     expect: differs("missing", { ...peakBacklog, by: 80_000 }),
   },
@@ -66,14 +67,15 @@ const untestedLossRate = {
 
 const untestedBackupsFail = claim({
   id: "an-untried-backup-is-not-there",
-  says: "If backups silently break once every two years, four out of five companies that never test a restore have no usable backup in the fourth year.",
+  description:
+    "If backups silently break once every two years, four out of five companies that never test a restore have no usable backup in the fourth year.",
   experiment: untestedBackups,
   parameters: { restores: 0, breaks: 2 },
   expect: agrees("missing", { ...untestedLossRate, within: 1 }),
   label: "Never tested",
   control: {
     label: "Tested every quarter",
-    says: "A broken backup is found and fixed within three months.",
+    description: "A broken backup is found and fixed within three months.",
     parameters: { restores: 4, breaks: 2 },
     expect: differs("missing", { ...untestedLossRate, by: 70 }),
   },

@@ -11,14 +11,14 @@ const lastResolver = {
 
 const negativeTtlExtendsOutage = claim({
   id: "negative-caching-outlasts-the-fix",
-  says: "With a 15-minute negative TTL, a record that was missing for two minutes keeps failing for 14 more.",
+  description: "With a 15-minute negative TTL, a record that was missing for two minutes keeps failing for 14 more.",
   experiment: negativeCaching,
   parameters: { negativeTtl: 900 },
   expect: agrees("recovery", { ...lastResolver, within: 2 }),
   label: "Negative TTL of 15 minutes",
   control: {
     label: "Negative TTL of 30 s",
-    says: "Resolvers ask again every 30 seconds, so they soon find the restored record.",
+    description: "Resolvers ask again every 30 seconds, so they soon find the restored record.",
     parameters: { negativeTtl: 30 },
     expect: differs("recovery", { ...lastResolver, by: 800 }),
   },
@@ -32,14 +32,16 @@ const afterFirstPoll = { value: 95, formula: "1 − 15 s until the next poll / 3
 
 const emptyListFailsRequests = claim({
   id: "an-empty-list-removes-every-backend",
-  says: "Clients that accept an empty list from the registry fail almost every request, though the backends are healthy.",
+  description:
+    "Clients that accept an empty list from the registry fail almost every request, though the backends are healthy.",
   experiment: emptyRegistry,
   parameters: { keep: false },
   expect: agrees("failed", { ...afterFirstPoll, within: 1 }),
   label: "Accept every response",
   control: {
     label: "Keep the last list",
-    says: "Clients keep using the backends they know. Only requests to those that have since been replaced fail.",
+    description:
+      "Clients keep using the backends they know. Only requests to those that have since been replaced fail.",
     parameters: { keep: true },
     expect: differs("failed", { ...afterFirstPoll, by: 90 }),
   },
@@ -54,14 +56,15 @@ const everyCluster = { value: 100, formula: "3 bakes × 5 min < 20 min of cached
 const cachesHideBadRollout = claim({
   id: "dns-caches-hide-a-bad-rollout",
   scene: dnsCacheScene,
-  says: "A change that breaks DNS reaches every cluster if caches keep responding for longer than the rollout takes.",
+  description:
+    "A change that breaks DNS reaches every cluster if caches keep responding for longer than the rollout takes.",
   experiment: rolloutBehindCaches,
   parameters: { probe: false },
   expect: agrees("broken", { ...everyCluster, within: 0.1 }),
   label: "Gate on request errors",
   control: {
     label: "Also query DNS directly",
-    says: "A query that bypasses the cache fails in the first wave, and the gate stops the rollout.",
+    description: "A query that bypasses the cache fails in the first wave, and the gate stops the rollout.",
     parameters: { probe: true },
     expect: differs("broken", { ...everyCluster, by: 98 }),
   },

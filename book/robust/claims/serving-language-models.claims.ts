@@ -8,14 +8,14 @@ import { modelSlotsScene } from "../scenes/serving-language-models.scene.ts";
 const reportsTakeEverySlot = claim({
   id: "long-requests-take-every-slot",
   scene: modelSlotsScene,
-  says: "At 75% utilization, a few long requests in a shared pool make more than 1% of short ones time out.",
+  description: "At 75% utilization, a few long requests in a shared pool make more than 1% of short ones time out.",
   experiment: modelSlots,
   parameters: { cap: 8 },
   expect: violated("responsive", { seeds: 40, atLeast: 38 }),
   label: "One pool",
   control: {
     label: "Keep 3 slots for chats",
-    says: "With long requests limited to five of the eight slots, at most 1% of short ones time out.",
+    description: "With long requests limited to five of the eight slots, at most 1% of short ones time out.",
     parameters: { cap: 5 },
     expect: holds("responsive", { seeds: 40 }),
   },
@@ -29,7 +29,7 @@ const noWait = { value: 0, formula: "every admitted request fits in memory", see
 
 const requestLimitsMissLargePrompts = claim({
   id: "request-limits-miss-large-prompts",
-  says:
+  description:
     "When a fifth of requests grow tenfold, a limit on requests in flight no longer keeps admitted requests " +
     "from queueing.",
   experiment: tokenAdmission,
@@ -38,7 +38,7 @@ const requestLimitsMissLargePrompts = claim({
   label: "Admit 40 requests",
   control: {
     label: "Admit 100,000 tokens",
-    says: "A limit on tokens admits only what fits in memory, so admitted requests start immediately.",
+    description: "A limit on tokens admits only what fits in memory, so admitted requests start immediately.",
     parameters: { limit: "tokens" },
     expect: agrees("wait", { ...noWait, within: 0.1 }),
   },
@@ -52,14 +52,14 @@ const oneCache = { value: 15, formula: "60 cached / 400 conversations", seeds: 3
 
 const leastBusyMissesTheCache = claim({
   id: "least-busy-routing-misses-the-cache",
-  says: "With least-busy routing, eight prefix caches have the hit rate of one.",
+  description: "With least-busy routing, eight prefix caches have the hit rate of one.",
   experiment: prefixRouting,
   parameters: { sticky: false },
   expect: agrees("hits", { ...oneCache, within: 1 }),
   label: "Least busy server",
   control: {
     label: "Route by conversation",
-    says: "With consistent hashing, each server caches only its own conversations, and nearly every turn hits.",
+    description: "With consistent hashing, each server caches only its own conversations, and nearly every turn hits.",
     parameters: { sticky: true },
     expect: differs("hits", { ...oneCache, by: 70 }),
   },
@@ -77,7 +77,7 @@ const wastedTokens = {
 
 const retriesWasteAThird = claim({
   id: "retried-generations-waste-a-third",
-  says:
+  description:
     "When the longest 5% of responses time out and are retried twice, over a third of all generated tokens are " +
     "thrown away.",
   experiment: generationRetries,
@@ -86,7 +86,8 @@ const retriesWasteAThird = claim({
   label: "Respond all at once",
   control: {
     label: "Stream the response",
-    says: "If reasoning is half of each response, streaming halves the silence, and the timeout cuts off far fewer.",
+    description:
+      "If reasoning is half of each response, streaming halves the silence, and the timeout cuts off far fewer.",
     parameters: { streams: true, reasoning: 50 },
     expect: differs("wasted", { ...wastedTokens, by: 30 }),
   },
@@ -104,7 +105,7 @@ const wastedReasoning = {
 
 const reasoningOutlastsTheTimeout = claim({
   id: "streaming-misses-silent-reasoning",
-  says:
+  description:
     "If 90% of a response is hidden reasoning, a 60 s timeout with two retries throws away over a quarter of all " +
     "generated tokens, even with streaming.",
   experiment: generationRetries,
@@ -113,7 +114,7 @@ const reasoningOutlastsTheTimeout = claim({
   label: "Wait 60 s for the first token",
   control: {
     label: "Wait 300 s",
-    says: "A timeout that’s longer than the reasoning cuts almost nothing off.",
+    description: "A timeout that’s longer than the reasoning cuts almost nothing off.",
     parameters: { streams: true, reasoning: 90, timeout: 300 },
     expect: differs("wasted", { ...wastedReasoning, by: 25 }),
   },

@@ -8,14 +8,14 @@ const gatewayErrors = { value: 100, formula: "1% of 10,000 records", seeds: 40 }
 
 const hopChecksumsMissTheMiddle = claim({
   id: "hop-checksums-miss-the-middle",
-  says: "A checksum on every hop catches damage on the links, but none of the damage between them.",
+  description: "A checksum on every hop catches damage on the links, but none of the damage between them.",
   experiment: hopChecksums,
   parameters: { endToEnd: false },
   expect: agrees("stored", { ...gatewayErrors, within: 6 }),
   label: "A checksum per hop",
   control: {
     label: "End-to-end checksum",
-    says: "The database verifies the device’s own checksum, and catches both kinds.",
+    description: "The database verifies the device’s own checksum, and catches both kinds.",
     parameters: { endToEnd: true },
     expect: differs("stored", { ...gatewayErrors, by: 95 }),
   },
@@ -30,7 +30,7 @@ const upwardFlips = { value: 50, formula: "half of all flips turn a 0 into a 1",
 const repairSpreadsCorruption = claim({
   id: "repair-spreads-corruption",
   scene: replicaRepairScene,
-  says:
+  description:
     "Last-write-wins repair that breaks ties by value copies half of one replica’s flipped bits to the healthy " +
     "replicas.",
   experiment: replicaRepair,
@@ -39,7 +39,7 @@ const repairSpreadsCorruption = claim({
   label: "Newest wins",
   control: {
     label: "Verify checksums",
-    says: "Repair ignores values that fail their checksum, and restores every record.",
+    description: "Repair ignores values that fail their checksum, and restores every record.",
     parameters: { rule: "checksum" },
     expect: differs("spread", { ...upwardFlips, by: 45 }),
   },
@@ -53,14 +53,14 @@ const foundTooLate = { value: 84.65, formula: "e^(−30 days / 180 days)", seeds
 
 const damageOutlastsBackups = claim({
   id: "damage-outlasts-the-backups",
-  says: "In an archive that’s rarely read, most damage is found only after the last good backup has expired.",
+  description: "In an archive that’s rarely read, most damage is found only after the last good backup has expired.",
   experiment: scrubbing,
   parameters: { scrubEvery: 0 },
   expect: agrees("lost", { ...foundTooLate, within: 1 }),
   label: "Verify on read",
   control: {
     label: "Scrub weekly",
-    says: "A weekly scrub finds all damage while good backups still exist.",
+    description: "A weekly scrub finds all damage while good backups still exist.",
     parameters: { scrubEvery: 7 },
     expect: differs("lost", { ...foundTooLate, by: 80 }),
   },
@@ -76,7 +76,7 @@ const overbilled = { value: 48.6, formula: "1 − (1 − 0.95^31) / (31 × 0.05)
 
 const rerunsCountTwice = claim({
   id: "reruns-count-twice",
-  says:
+  description:
     "A nightly job that appends its output and is rerun on 5% of nights makes about half of all monthly " +
     "invoices too high.",
   experiment: jobReruns,
@@ -85,7 +85,7 @@ const rerunsCountTwice = claim({
   label: "Append the rows",
   control: {
     label: "Replace the day’s rows",
-    says: "Each run replaces the day’s rows in one transaction, so every night counts once.",
+    description: "Each run replaces the day’s rows in one transaction, so every night counts once.",
     parameters: { replaces: true },
     expect: differs("wrong", { ...overbilled, by: 45 }),
   },

@@ -6,14 +6,15 @@ const oneOfNine = { value: 1, formula: "one of the nine appears without any faul
 
 const faultFreeTestsMissBugs = claim({
   id: "tests-without-faults-miss-eight-of-nine",
-  says: "Of nine known bugs in a protocol, fault-free tests find one. The same number of tests with fault injection finds seven.",
+  description:
+    "Of nine known bugs in a protocol, fault-free tests find one. The same number of tests with fault injection finds seven.",
   experiment: knownBugs,
   parameters: { faults: false },
   expect: agrees("found", { ...oneOfNine, within: 0.1 }),
   label: "No faults",
   control: {
     label: "Fault injection",
-    says: "Each run injects different faults, so the error handling finally gets exercised.",
+    description: "Each run injects different faults, so the error handling finally gets exercised.",
     parameters: { faults: true },
     expect: differs("found", { ...oneOfNine, by: 5 }),
   },
@@ -27,14 +28,15 @@ const noSuccesses = { value: 0, formula: "the retries keep it down", seeds: 30 }
 
 const noRecoveryAfterOverload = claim({
   id: "a-load-test-has-to-come-back",
-  says: "Two minutes after being pushed past its limit for 30 seconds, a service is serving no one, at a load it used to handle easily.",
+  description:
+    "Two minutes after being pushed past its limit for 30 seconds, a service is serving no one, at a load it used to handle easily.",
   experiment: rampUpAndDown,
   parameters: { budget: false },
   expect: agrees("answered", { ...noSuccesses, within: 0.1 }),
   label: "Unlimited retries",
   control: {
     label: "10% retry budget",
-    says: "The queue drains, and the service recovers on its own.",
+    description: "The queue drains, and the service recovers on its own.",
     parameters: { budget: true },
     expect: differs("answered", { ...noSuccesses, by: 90 }),
   },
@@ -54,14 +56,15 @@ const everyTeam = { value: 100, formula: "the impact is real for every team", se
 
 const smallExperimentMissesImpact = claim({
   id: "a-small-experiment-sees-no-harm",
-  says: "When a 200-user experiment doubles the number of users with problems, two out of three teams don't notice.",
+  description:
+    "When a 200-user experiment doubles the number of users with problems, two out of three teams don't notice.",
   experiment: smallChaosExperiment,
   parameters: { people: 200 },
   expect: differs("seen", { ...everyTeam, by: 55 }),
   label: "200 users",
   control: {
     label: "5,000 users",
-    says: "200 users have problems instead of 100. That's too many to be chance.",
+    description: "200 users have problems instead of 100. That's too many to be chance.",
     parameters: { people: 5_000 },
     expect: agrees("seen", { ...everyTeam, within: 0.5 }),
   },

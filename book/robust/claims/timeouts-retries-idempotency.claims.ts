@@ -8,14 +8,15 @@ const slowerThanTheTimeout = { value: 100.5, formula: "10,000 × e^(−276 ms / 
 
 const retryChargesTwice = claim({
   id: "late-payments-are-made-twice",
-  says: "With a 300 ms timeout followed by a retry, 1% of customers are charged twice even though nothing fails.",
+  description:
+    "With a 300 ms timeout followed by a retry, 1% of customers are charged twice even though nothing fails.",
   experiment: slowPayments,
   parameters: { timeout: 300, keys: false },
   expect: agrees("twice", { ...slowerThanTheTimeout, within: 3 }),
   label: "Retry without a key",
   control: {
     label: "Retry with the same key",
-    says: "The server recognizes the duplicate and returns the original response.",
+    description: "The server recognizes the duplicate and returns the original response.",
     parameters: { timeout: 300, keys: true },
     expect: differs("twice", { ...slowerThanTheTimeout, by: 90 }),
   },
@@ -34,14 +35,15 @@ const duplicateRate = {
 
 const keysExpireTooSoon = claim({
   id: "a-key-must-outlast-the-outage",
-  says: "If keys expire after five minutes, a ten-minute outage charges more than half of customers more than once.",
+  description:
+    "If keys expire after five minutes, a ten-minute outage charges more than half of customers more than once.",
   experiment: expiredKeys,
   parameters: { outage: 10, kept: 5 },
   expect: agrees("again", { ...duplicateRate, within: 1 }),
   label: "Keys expire after 5 minutes",
   control: {
     label: "Keys expire after a day",
-    says: "Every retry finds its key, and no one is charged again.",
+    description: "Every retry finds its key, and no one is charged again.",
     parameters: { outage: 10, kept: 1_440 },
     expect: differs("again", { ...duplicateRate, by: 50 }),
   },
@@ -53,14 +55,14 @@ const keysExpireTooSoon = claim({
 
 const optionalDependencyHangs = claim({
   id: "an-extra-that-hangs-stops-the-shop",
-  says: "With a 30 s timeout, a hung recommendation service takes down a shop that could have done without it.",
+  description: "With a 30 s timeout, a hung recommendation service takes down a shop that could have done without it.",
   experiment: hungRecommendations,
   parameters: { timeout: 30 },
   expect: violated("serves", { seeds: 20, atLeast: 20 }),
   label: "30 s timeout",
   control: {
     label: "0.1 s timeout",
-    says: "The shop keeps serving pages without recommendations.",
+    description: "The shop keeps serving pages without recommendations.",
     parameters: { timeout: 0.1 },
     expect: holds("serves", { seeds: 20 }),
   },
@@ -82,14 +84,15 @@ const healthyShardRate = { value: 40, formula: "4 of 10 shards are healthy", see
 
 const sharedBreakerBlocksHealthyShards = claim({
   id: "one-breaker-for-ten-parts",
-  says: "If six of a store's ten shards fail, a single circuit breaker also blocks the customers who could have been served.",
+  description:
+    "If six of a store's ten shards fail, a single circuit breaker also blocks the customers who could have been served.",
   experiment: breakerOverShards,
   parameters: { failing: 6, breaker: true },
   expect: differs("served", { ...healthyShardRate, by: 25 }),
   label: "With a breaker",
   control: {
     label: "Without a breaker",
-    says: "Customers on the four healthy shards are served.",
+    description: "Customers on the four healthy shards are served.",
     parameters: { failing: 6, breaker: false },
     expect: agrees("served", { ...healthyShardRate, within: 1 }),
   },

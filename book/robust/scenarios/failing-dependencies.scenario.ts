@@ -24,10 +24,10 @@ interface ChartInput {
   readonly run: GraphRun;
   readonly baseline?: { readonly run: GraphRun; readonly name: string } | undefined;
   readonly span: { readonly from: number; readonly to: number; readonly label: string };
-  readonly says: string;
+  readonly description: string;
 }
 
-const buildSuccessChart = ({ run, baseline, span, says }: ChartInput): Visualization => ({
+const buildSuccessChart = ({ run, baseline, span, description }: ChartInput): Visualization => ({
   kind: "time-series",
   x: getSuccessSeries(run).map((_, second) => second),
   panels: [
@@ -42,7 +42,7 @@ const buildSuccessChart = ({ run, baseline, span, says }: ChartInput): Visualiza
     },
   ],
   spans: [span],
-  says,
+  description,
 });
 
 const hang = { from: 20, to: 80, label: "recommendations hang" } as const;
@@ -76,7 +76,7 @@ const buildShopGraph = (timeout: number): ServiceGraph => ({
       factor: 10_000,
       at: seconds(hang.from),
       until: seconds(hang.to),
-      says: hang.label,
+      description: hang.label,
     },
   ],
 });
@@ -95,15 +95,15 @@ export const hungRecommendations: AnyExperiment = defineExperiment({
       "How long the shop waits for recommendations.",
     ),
   },
-  properties: { serves: { says: "At least 95% of shoppers get a response while recommendations hang." } },
+  properties: { serves: { description: "At least 95% of shoppers get a response while recommendations hang." } },
   metrics: { served: { label: "shoppers served while recommendations hang", unit: "%", digits: 0 } },
   graph: ({ timeout }) => buildShopGraph(timeout),
   run({ timeout }, seed) {
     const run = simulateGraph(buildShopGraph(timeout), seed, { slice });
     const served = computeSuccessRate(run, hang.from, hang.to);
-    const says = `${served.toFixed(0)}% of shoppers get a response while recommendations hang.`;
+    const message = `${served.toFixed(0)}% of shoppers get a response while recommendations hang.`;
     return {
-      verdicts: { serves: { verdict: served >= 95 ? "holds" : "violated", says } },
+      verdicts: { serves: { verdict: served >= 95 ? "holds" : "violated", message } },
       metrics: { served },
       traceHash: run.traceHash,
       events: run.handledEvents,
@@ -120,7 +120,7 @@ export const hungRecommendations: AnyExperiment = defineExperiment({
       run,
       baseline: control,
       span: hang,
-      says: `${served}% of shoppers get a response while recommendations hang.`,
+      description: `${served}% of shoppers get a response while recommendations hang.`,
     });
   },
 });
@@ -167,7 +167,7 @@ const buildStoreGraph = ({ failing: failedShards, breaker }: { failing: number; 
             instances: failedShards,
             at: seconds(failure.from),
             until: seconds(failure.to),
-            says: failure.label,
+            description: failure.label,
           },
         ],
 });
@@ -198,6 +198,11 @@ export const breakerOverShards: AnyExperiment = defineExperiment({
       name: baseline.name,
     };
     const served = computeSuccessRate(run, failure.from, failure.to).toFixed(0);
-    return buildSuccessChart({ run, baseline: control, span: failure, says: `${served}% of customers are served.` });
+    return buildSuccessChart({
+      run,
+      baseline: control,
+      span: failure,
+      description: `${served}% of customers are served.`,
+    });
   },
 });

@@ -40,13 +40,17 @@ function computeSuccessRate(run: GraphRun, from: number, to: number): number {
 }
 
 const successMetric = { label: "successful requests", unit: "%", digits: 0 } as const;
-const serves = { says: "At least 90% of requests succeed after the failure." } as const;
+const serves = { description: "At least 90% of requests succeed after the failure." } as const;
 
 const buildFindings = (run: GraphRun, label: string) => {
   const successRate = computeSuccessRate(run, 40, 80);
-  const says = `${label}: ${successRate.toFixed(0)}% of requests succeed.`;
+  const message = `${label}: ${successRate.toFixed(0)}% of requests succeed.`;
   const verdict = successRate >= 90 ? "holds" : "violated";
-  return { verdicts: { serves: { verdict, says } as const }, metrics: { answered: successRate }, says };
+  return {
+    verdicts: { serves: { verdict, message } as const },
+    metrics: { answered: successRate },
+    description: message,
+  };
 };
 
 const buildShardGraph = (utilization: number): ServiceGraph => ({
@@ -74,7 +78,7 @@ const buildShardGraph = (utilization: number): ServiceGraph => ({
       instances: 2,
       at: seconds(20),
       until: seconds(80),
-      says: "two servers are down",
+      description: "two servers are down",
     },
   ],
 });
@@ -128,7 +132,7 @@ const buildNewsGraph = (hasBulkhead: boolean): ServiceGraph => ({
       factor: 100_000,
       at: seconds(20),
       until: seconds(80),
-      says: "the news service hangs",
+      description: "the news service hangs",
     },
   ],
 });

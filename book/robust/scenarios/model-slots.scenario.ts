@@ -107,7 +107,7 @@ const oneServer = smallModel({
 
 /** Short and long generations that compete for a server's slots. */
 export const modelSlots: AnyExperiment = withBound(oneServer, "responsive", {
-  says: "At most 1% of chats time out.",
+  description: "At most 1% of chats time out.",
   metric: "timedOut",
   atMost: 1,
 });

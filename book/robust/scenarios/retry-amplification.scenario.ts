@@ -65,7 +65,7 @@ export const retryAmplification = defineGraphExperiment({
     const amplification = run.services["last"]!.totals.requests / failedRequests;
     return {
       metrics: { amplification },
-      says: `Each request reaches the last service ${threeDigits(amplification)} times.`,
+      description: `Each request reaches the last service ${threeDigits(amplification)} times.`,
     };
   },
 });
@@ -95,7 +95,7 @@ export const queueBound = defineGraphExperiment({
       "Requests per second, relative to capacity.",
     ),
   },
-  properties: { useful: { says: "No work is wasted: every served request meets its client's deadline." } },
+  properties: { useful: { description: "No work is wasted: every served request meets its client's deadline." } },
   metrics: {
     goodput: { label: "served in time", unit: "% of capacity", digits: 1 },
     wasted: { label: "work wasted", unit: "%", digits: 1 },
@@ -126,9 +126,9 @@ export const queueBound = defineGraphExperiment({
     const wasted = (means.wasted / Math.max(1, totals.successes)) * 100;
     const summary = `${threeDigits(goodput)} requests/s are served in time, out of a capacity of 100; ${wasted.toFixed(1)}% of the work is for clients that had timed out.`;
     return {
-      verdicts: { useful: { verdict: means.wasted === 0 ? "holds" : "violated", says: summary } },
+      verdicts: { useful: { verdict: means.wasted === 0 ? "holds" : "violated", message: summary } },
       metrics: { goodput, wasted },
-      says: summary,
+      description: summary,
     };
   },
 });
@@ -160,7 +160,7 @@ export const cacheLoss = defineGraphExperiment({
       "Number of distinct keys. A few are hot (Zipf's law).",
     ),
   },
-  properties: { recovers: { says: "At least 95% of requests succeed in the last 30 s." } },
+  properties: { recovers: { description: "At least 95% of requests succeed in the last 30 s." } },
   metrics: { answered: { label: "successful in the last 30 s", unit: "%", digits: 1 } },
   graph: ({ capacity, singleFlight, retries, waitMs, keys }) => {
     const rate = 400;
@@ -209,7 +209,13 @@ export const cacheLoss = defineGraphExperiment({
         },
       },
       incidents: [
-        { kind: "cache-flush", service: "database", at: seconds(60), until: seconds(60), says: "the cache is emptied" },
+        {
+          kind: "cache-flush",
+          service: "database",
+          at: seconds(60),
+          until: seconds(60),
+          description: "the cache is emptied",
+        },
       ],
     };
   },
@@ -218,9 +224,9 @@ export const cacheLoss = defineGraphExperiment({
     const successRate = Math.min(100, (successes / requests) * 100);
     const summary = `${successRate.toFixed(1)}% of requests in the last 30 s succeed, with a p99 of ${timeText(latency.p99)}.`;
     return {
-      verdicts: { recovers: { verdict: successRate >= 95 ? "holds" : "violated", says: summary } },
+      verdicts: { recovers: { verdict: successRate >= 95 ? "holds" : "violated", message: summary } },
       metrics: { answered: successRate },
-      says: summary,
+      description: summary,
     };
   },
 });

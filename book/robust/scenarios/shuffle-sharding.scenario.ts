@@ -122,7 +122,7 @@ export const shuffleSharding = defineExperiment({
         { label: "this run", role: "run", points: [{ x: values.shard, y: fullyDown }] },
       ],
       here: values.shard,
-      says: `${fullyDown.toFixed(2)}% of the other tenants lose all their instances, and ${partlyDown.toFixed(1)}% lose some.`,
+      description: `${fullyDown.toFixed(2)}% of the other tenants lose all their instances, and ${partlyDown.toFixed(1)}% lose some.`,
     };
   },
 });

@@ -23,7 +23,7 @@ const buildPointChart = (
   y: { label: "charged more than once", unit: "", scale: "linear" },
   series: [{ label: "this run", role: "run", points: [{ x: x.value, y }] }],
   here: x.value,
-  says: `${title}: ${Math.round(y * 10) / 10} at ${x.value} ${x.unit}.`,
+  description: `${title}: ${Math.round(y * 10) / 10} at ${x.value} ${x.unit}.`,
 });
 
 interface TimeoutValues {

@@ -56,14 +56,15 @@ const expectedDowntime = { value: 20, formula: "60 min × ∫ 2x(1 − x) dx = 6
 
 const oneStepRotation = claim({
   id: "a-key-replaced-in-one-step-is-an-outage",
-  says: "If you rotate a key in one step over the course of an hour, the failed calls add up to twenty minutes of downtime.",
+  description:
+    "If you rotate a key in one step over the course of an hour, the failed calls add up to twenty minutes of downtime.",
   experiment: keyRotation,
   parameters: { steps: "one", minutes: 60 },
   expect: agrees("lost", { ...expectedDowntime, within: 1 }),
   label: "In one step",
   control: {
     label: "In three steps",
-    says:
+    description:
       "Every server accepts the new key before any of them uses it, and they all use it before any of them " +
       "retires the old one.",
     parameters: { steps: "three", minutes: 60 },
@@ -80,14 +81,14 @@ const expectedLockouts = { value: 840, formula: "1,000 × (42 − 47/3) / (47 ×
 
 const offlineDevicesLockedOut = claim({
   id: "a-holiday-locks-devices-out",
-  says: "After six weeks turned off, 840 out of 1,000 devices with 47-day certificates can’t reconnect.",
+  description: "After six weeks turned off, 840 out of 1,000 devices with 47-day certificates can’t reconnect.",
   experiment: offlineDevices,
   parameters: { life: 47, off: 42, factory: false },
   expect: agrees("lockedOut", { ...expectedLockouts, within: 6 }),
   label: "One certificate",
   control: {
     label: "A second identity",
-    says:
+    description:
       "Each device has a second, factory-installed identity that lasts ten years and can only be used to request " +
       "a certificate.",
     parameters: { life: 47, off: 42, factory: true },
@@ -108,7 +109,7 @@ const offlineDevicesLockedOut = claim({
 
 const deployToolExposesAll = claim({
   id: "a-deployment-tool-opens-every-door",
-  says:
+  description:
     "If five out of a hundred services can use a deployment tool, about one compromise in six gives the attacker " +
     "access to everything.",
   experiment: compromisedService,
@@ -117,7 +118,7 @@ const deployToolExposesAll = claim({
   label: "Five can use the tool",
   control: {
     label: "No service can use the tool",
-    says: "If no service can start a deployment, no chain of permissions leads to the tool.",
+    description: "If no service can start a deployment, no chain of permissions leads to the tool.",
     parameters: { users: 0 },
     expect: holds("limited", { seeds: 1_000 }),
   },
@@ -132,7 +133,7 @@ const everySystem = { value: 100, formula: "every system", seeds: 3_000 };
 
 const unusedGrantsWidenReach = claim({
   id: "unused-grants-reach-far",
-  says:
+  description:
     "If services keep only the 20% of their permissions that they use, a stolen identity reaches more than a tenth " +
     "of 100 services, on average, in fewer than 1% of random systems.",
   experiment: leastPrivilege,
@@ -143,7 +144,7 @@ const unusedGrantsWidenReach = claim({
   control: {
     inFigure: "everything ever granted",
     label: "Everything ever granted",
-    says: "If each service has access to four others, an attacker can reach almost everything, hop by hop.",
+    description: "If each service has access to four others, an attacker can reach almost everything, hop by hop.",
     parameters: { least: false },
     expect: agrees("uncontained", { ...everySystem, within: 0.1 }),
   },

@@ -6,7 +6,7 @@ const exposureDays = { value: 55, formula: "60 − 5 days", seeds: 30 } as const
 
 const freezeAttack = claim({
   id: "a-signature-does-not-say-when",
-  says:
+  description:
     "Devices that check signatures and reject older versions still keep a known vulnerability for 55 days while " +
     "an attacker controls their update server.",
   experiment: frozenMirror,
@@ -15,7 +15,7 @@ const freezeAttack = claim({
   label: "Metadata valid for 90 days",
   control: {
     label: "Metadata valid for 7 days",
-    says: "If metadata is only valid for a week, devices reject anything older and try another server.",
+    description: "If metadata is only valid for a week, devices reject anything older and try another server.",
     parameters: { ends: 7, held: 60 },
     expect: differs("open", { ...exposureDays, by: 50 }),
   },
@@ -28,14 +28,15 @@ const expectedLockouts = { value: 599, formula: "1,000 × (1 − 0.97³⁰)", se
 
 const threeOfThree = claim({
   id: "three-signatures-are-worse-than-one",
-  says: "If signing takes all three keys, 600 out of 1,000 companies can no longer update their devices after ten years.",
+  description:
+    "If signing takes all three keys, 600 out of 1,000 companies can no longer update their devices after ten years.",
   experiment: signingKeys,
   parameters: { keys: 3, needed: 3 },
   expect: agrees("failed", { ...expectedLockouts, within: 10 }),
   label: "All three must sign",
   control: {
     label: "Any two of three",
-    says: "If two of the three keys are enough, they can replace one that’s lost or stolen.",
+    description: "If two of the three keys are enough, they can replace one that’s lost or stolen.",
     parameters: { keys: 3, needed: 2 },
     expect: differs("failed", { ...expectedLockouts, by: 500 }),
   },
@@ -50,14 +51,15 @@ const missRate = { value: 87.5, formula: "100 × 35/40 models", seeds: 100 } as 
 
 const narrowFirstWave = claim({
   id: "the-office-has-the-wrong-devices",
-  says: "A first wave of 300 devices that covers only five of 40 models misses seven out of eight defects.",
+  description: "A first wave of 300 devices that covers only five of 40 models misses seven out of eight defects.",
   experiment: firstWave,
   parameters: { inWave: 5 },
   expect: agrees("missed", { ...missRate, within: 2 }),
   label: "Five popular models",
   control: {
     label: "Some of each model",
-    says: "If the 300 devices include seven or eight of each of the 40 models, they catch nearly every defect of this kind.",
+    description:
+      "If the 300 devices include seven or eight of each of the 40 models, they catch nearly every defect of this kind.",
     parameters: { inWave: 40 },
     expect: differs("missed", { ...missRate, by: 80 }),
   },

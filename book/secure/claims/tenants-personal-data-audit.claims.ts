@@ -13,14 +13,14 @@ const leakRate = { value: 93.66, formula: "a 15/16 cache hit rate × 999/1,000",
 
 const cacheLeaksAcrossTenants = claim({
   id: "a-cache-key-without-the-customer",
-  says: "If a cache key doesn’t include the customer, 94% of responses contain another customer’s data.",
+  description: "If a cache key doesn’t include the customer, 94% of responses contain another customer’s data.",
   experiment: sharedCache,
   parameters: { named: false, kept: 60 },
   expect: agrees("wrong", { ...leakRate, within: 0.5 }),
   label: "Keyed by page",
   control: {
     label: "Keyed by page and customer",
-    says: "If the key includes the customer, no response contains another customer’s data.",
+    description: "If the key includes the customer, no response contains another customer’s data.",
     parameters: { named: true, kept: 60 },
     expect: differs("wrong", { ...leakRate, by: 90 }),
   },
@@ -59,14 +59,15 @@ const expectedRestored = { value: 37.5, formula: "5 a day × 7.5 days", seeds: 6
 
 const restoreUndoesErasure = claim({
   id: "a-restore-brings-erased-people-back",
-  says: "Restoring a backup that’s seven nights old brings back the data of 38 people who had asked for it to be erased.",
+  description:
+    "Restoring a backup that’s seven nights old brings back the data of 38 people who had asked for it to be erased.",
   experiment: restoreAfterErasure,
   parameters: { nights: 7, replayed: false },
   expect: agrees("back", { ...expectedRestored, within: 2 }),
   label: "Restore and go live",
   control: {
     label: "Replay the erasures first",
-    says:
+    description:
       "If the erasure log is copied elsewhere every hour and replayed after a restore, you lose at most the last " +
       "hour of erasures.",
     parameters: { nights: 7, replayed: true },
@@ -81,14 +82,14 @@ const noneDetected = { value: 0, formula: "the forged chain is valid too", seeds
 
 const hashChainCanBeForged = claim({
   id: "a-log-whose-hashes-fit-can-be-forged",
-  says: "A hash chain on its own detects no forgeries by an administrator who can rewrite the whole log.",
+  description: "A hash chain on its own detects no forgeries by an administrator who can rewrite the whole log.",
   experiment: forgedLog,
   parameters: { every: 0 },
   expect: agrees("found", { ...noneDetected, within: 1 }),
   label: "Hash chain only",
   control: {
     label: "Store the latest hash elsewhere",
-    says:
+    description:
       "If the latest hash is copied every ten minutes to somewhere the log’s administrators can’t write, nearly " +
       "every forgery is detected.",
     parameters: { every: 10 },
@@ -103,7 +104,7 @@ const missRate = { value: 60, formula: "100 × (980/1,000 × 979/999 × … 25 t
 
 const auditSampleMisses = claim({
   id: "a-sample-misses-what-a-query-finds",
-  says:
+  description:
     "If 20 out of 1,000 changes weren’t reviewed, an audit that samples 25 of them finds nothing at six companies " +
     "out of ten.",
   experiment: auditSample,
@@ -112,7 +113,7 @@ const auditSampleMisses = claim({
   label: "Sample 25 changes",
   control: {
     label: "Check every change",
-    says: "A query over all 1,000 changes finds the 20 every time.",
+    description: "A query over all 1,000 changes finds the 20 every time.",
     parameters: { drawn: 1_000, unreviewed: 20 },
     expect: differs("clean", { ...missRate, by: 55 }),
   },

@@ -158,7 +158,7 @@ export const compromisedService: AnyExperiment = defineExperiment({
       "Services that are allowed to start a deployment.",
     ),
   },
-  properties: { limited: { says: "The attacker can’t reach every service." } },
+  properties: { limited: { description: "The attacker can’t reach every service." } },
   metrics: { reached: { label: "services the attacker can reach", unit: "", digits: 0 } },
   run({ users }, seed) {
     const reachableCount = countReachable(users, seed);
@@ -166,7 +166,10 @@ export const compromisedService: AnyExperiment = defineExperiment({
     hash.add(reachableCount);
     return {
       verdicts: {
-        limited: { verdict: reachableCount < services - 1 ? "holds" : "violated", says: describeReach(reachableCount) },
+        limited: {
+          verdict: reachableCount < services - 1 ? "holds" : "violated",
+          message: describeReach(reachableCount),
+        },
       },
       metrics: { reached: reachableCount },
       traceHash: hash.digest(),
@@ -183,7 +186,7 @@ export const compromisedService: AnyExperiment = defineExperiment({
       y: { label: "reached", unit: "", scale: "linear" },
       series: [{ label: "this run", role: "run", points }],
       here: users,
-      says: describeReach(reachableCount),
+      description: describeReach(reachableCount),
     };
   },
 });

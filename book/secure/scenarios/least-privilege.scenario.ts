@@ -63,7 +63,9 @@ export const leastPrivilege = defineExperiment({
     "All grants are equal, and each is enough to take over its target. Real grants vary, and real graphs have " +
     "hubs, which increase the reach with or without least privilege.",
   parameters: grantParameters,
-  properties: { contained: { says: "On average, a stolen identity reaches at most a tenth of the other services." } },
+  properties: {
+    contained: { description: "On average, a stolen identity reaches at most a tenth of the other services." },
+  },
   metrics: {
     reach: { label: "mean services reached", unit: "%", digits: 1 },
     uncontained: { label: "systems where it exceeds a tenth", unit: "%", digits: 1 },
@@ -74,9 +76,9 @@ export const leastPrivilege = defineExperiment({
     for (const count of counts) hash.add(count);
     const reach = computeMeanReach(values, counts);
     const isContained = reach <= 10;
-    const says = `A stolen identity reaches ${reach.toFixed(1)}% of the other services on average, and at most ${Math.max(...counts)} of ${values.services - 1}.`;
+    const message = `A stolen identity reaches ${reach.toFixed(1)}% of the other services on average, and at most ${Math.max(...counts)} of ${values.services - 1}.`;
     return {
-      verdicts: { contained: { verdict: isContained ? "holds" : "violated", says } },
+      verdicts: { contained: { verdict: isContained ? "holds" : "violated", message } },
       metrics: { reach, uncontained: isContained ? 0 : 100 },
       traceHash: hash.digest(),
       events: values.services,
@@ -97,7 +99,7 @@ export const leastPrivilege = defineExperiment({
         ...controlSeries(comparison, (control) => ({ points: buildRankedCurve(control.values) })),
         { label: "this run", role: "run", points: buildRankedCurve(values) },
       ],
-      says: `A stolen identity reaches ${reach.toFixed(1)}% of the other services on average.`,
+      description: `A stolen identity reaches ${reach.toFixed(1)}% of the other services on average.`,
     };
   },
 });

@@ -97,7 +97,7 @@ export const permissions = defineSystem<State, Requests, Replies, Config>({
   source: "none",
   node: server,
   config: { maxAge: 0 },
-  nodes: { default: 3, min: 3, max: 3, says: "n1 is the permissions service." },
+  nodes: { default: 3, min: 3, max: 3, description: "n1 is the permissions service." },
   clients: 2,
   operations: 10,
   // Dana is client 0. Her manager, client 1, removes her once.

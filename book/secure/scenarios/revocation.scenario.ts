@@ -99,9 +99,9 @@ function measure(values: Values, seed: number, record?: Recorder): RunResult {
   const { refunds, traceHash, events } = simulate(values, seed);
   if (record) recordRevocation(record, refunds, removalTime, values.cut);
   const late = refunds.filter(isLate).length;
-  const says = `${late} of Dana’s refunds are approved after her removal was acknowledged.`;
+  const message = `${late} of Dana’s refunds are approved after her removal was acknowledged.`;
   return {
-    verdicts: { revoked: { verdict: late === 0 ? "holds" : "violated", says } },
+    verdicts: { revoked: { verdict: late === 0 ? "holds" : "violated", message } },
     metrics: { late, failed: refunds.filter(isBystander).length },
     traceHash,
     events,
@@ -118,7 +118,7 @@ export const revocation: AnyExperiment = defineExperiment({
     "server B loses its link to Permissions.",
   leavesOut: "Failed refunds aren’t retried on the other server. Permissions never crashes or fails over.",
   parameters,
-  properties: { revoked: { says: "No refund that Dana requests after her removal is approved." } },
+  properties: { revoked: { description: "No refund that Dana requests after her removal is approved." } },
   metrics: {
     late: { label: "Dana’s refunds approved after her removal", unit: "", digits: 0 },
     failed: { label: "other users’ refunds that fail", unit: "", digits: 0 },
@@ -138,7 +138,7 @@ export const revocation: AnyExperiment = defineExperiment({
       x,
       panels: [panel("Approved after Dana’s removal", isLate), panel("Other users’ failed refunds", isBystander)],
       spans: [{ from: removalTime, to: removalTime + values.cut, label: "server B is cut off" }],
-      says: `Dana is removed after ${removalTime} s, and server B is cut off for the next ${values.cut} s.`,
+      description: `Dana is removed after ${removalTime} s, and server B is cut off for the next ${values.cut} s.`,
     };
   },
 });

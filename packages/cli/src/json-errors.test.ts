@@ -39,7 +39,7 @@ it("prints an internal error as JSON too, and still throws it", async () => {
       .option("--json")
       .action(() => Promise.reject(new RangeError("a bug")));
   let out = "";
-  const table = { crash: { says: "", group: "other", load: () => Promise.resolve(add) } } as const;
+  const table = { crash: { description: "", group: "other", load: () => Promise.resolve(add) } } as const;
   await expect(
     runCommandLine(table, ["crash", "--json"], { ...silent, out: (text) => void (out += text) }),
   ).rejects.toThrow("a bug");

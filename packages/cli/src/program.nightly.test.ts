@@ -21,7 +21,9 @@ describe("fieldbook", () => {
     const terminal = { out: () => undefined, err: (text: string) => (err += text), interactive: false };
     const runAction = (action: () => void): Promise<unknown> =>
       runCommandLine(
-        { go: { says: "", group: "other", load: async () => (program) => program.command("go").action(action) } },
+        {
+          go: { description: "", group: "other", load: async () => (program) => program.command("go").action(action) },
+        },
         ["go"],
         terminal,
       );

@@ -307,8 +307,9 @@ describe("invalid input", () => {
   });
 
   it("in a scripted run: reports the call that matches no operation", async () => {
-    const harm = 'harm: { forgets: { nodes: 1, until: 100_000, calls: [{ at: 10_000, f: "sell" }] } },\n  mutants:';
-    writeFileSync(getTempPath("scripted.ts"), readManualExample().replace("mutants:", harm));
+    const counterexamples =
+      'counterexamples: { forgets: { nodes: 1, until: 100_000, calls: [{ at: 10_000, f: "sell" }] } },\n  mutants:';
+    writeFileSync(getTempPath("scripted.ts"), readManualExample().replace("mutants:", counterexamples));
     const { code, err } = await runFieldbook("shrink", getTempPath("scripted.ts"), "--mutant", "forgets");
     expect(code).toBe(2);
     expect(err).toMatch(
@@ -317,7 +318,7 @@ describe("invalid input", () => {
   });
 
   it("in a counterexample: reports the invalid field", async () => {
-    const bad = writeTempFile("bad.json", '{"format": "fieldbook counterexample 1"}');
+    const bad = writeTempFile("bad.json", '{"format": "fieldbook counterexample 2"}');
     expect((await runFieldbook("replay", bad)).err).toContain('"system" must be a string; got nothing.');
   });
 });

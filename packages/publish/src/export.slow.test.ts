@@ -263,9 +263,9 @@ describe("the figures", () => {
   it("have one page per claim, with its sentence and both verdicts", () => {
     const figures = claimFigures(book);
     expect([...figures.keys()]).toEqual(claims.map(({ id }) => `${id}.html`));
-    for (const { id, says, control } of claims) {
+    for (const { id, description, control } of claims) {
       const page = toPlainText(figures.get(`${id}.html`)!);
-      for (const sentence of [says, control.says])
+      for (const sentence of [description, control.description])
         expect(page, id).toContain(toPlainText(sentence.replaceAll("&", "&#x26;").replaceAll("<", "&#x3C;")));
       expect(page, id).toMatch(/Checked: (?:.+?: (?:mean|violated|held) ){2}.+ Both results are as predicted/);
       expect(page).toContain("Every parameter");

@@ -22,7 +22,7 @@ export function claimFigures(book: SiteBook): ReadonlyMap<string, string> {
       const head = element("head", {}, [
         element("meta", { charSet: "utf-8" }, []),
         element("meta", { name: "viewport", content: "width=device-width, initial-scale=1" }, []),
-        element("title", {}, [claim.says]),
+        element("title", {}, [claim.description]),
         element("style", {}, [styles]),
       ]);
       const html = element("html", { lang: "en" }, [

@@ -15,7 +15,7 @@ export interface ErrorResponse {
   readonly status: 413 | 429 | 500 | 503;
   readonly title: string;
   /** The error and how to fix it. */
-  readonly says: string;
+  readonly message: string;
   /** The value for `Retry-After`. */
   readonly retrySeconds?: number;
   /** Whether sign-in is unavailable too, so that a reader may need a saved copy. */
@@ -29,7 +29,7 @@ const formatSeconds = (count: number): string => (count === 1 ? "1 second" : `${
 export const createRateLimitedResponse = (retrySeconds: number): ErrorResponse => ({
   status: 429,
   title: "Too many attempts",
-  says: `You've sent too many requests. Wait ${formatSeconds(retrySeconds)}, then reload the page.`,
+  message: `You've sent too many requests. Wait ${formatSeconds(retrySeconds)}, then reload the page.`,
   retrySeconds,
 });
 
@@ -37,7 +37,7 @@ export const createRateLimitedResponse = (retrySeconds: number): ErrorResponse =
 export const createOverloadedResponse = (retrySeconds: number): ErrorResponse => ({
   status: 503,
   title: "Too many sign-ins right now",
-  says: `Wait ${formatSeconds(retrySeconds)}, then reload this page or submit the form again.`,
+  message: `Wait ${formatSeconds(retrySeconds)}, then reload this page or submit the form again.`,
   retrySeconds,
 });
 
@@ -45,7 +45,7 @@ export const createOverloadedResponse = (retrySeconds: number): ErrorResponse =>
 export const createTooLargeResponse = (maxBytes: number): ErrorResponse => ({
   status: 413,
   title: "Too large",
-  says: `Your request is over the limit of ${maxBytes / 1_024} kB. Go back and shorten it, or send it in several parts.`,
+  message: `Your request is over the limit of ${maxBytes / 1_024} kB. Go back and shorten it, or send it in several parts.`,
 });
 
 const databaseRetrySeconds = 30;
@@ -54,7 +54,7 @@ const databaseRetrySeconds = 30;
 export const unfinishedPublish: ErrorResponse = {
   status: 503,
   title: "Changes are paused",
-  says: `The server hasn't finished publishing a new version. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
+  message: `The server hasn't finished publishing a new version. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
   retrySeconds: databaseRetrySeconds,
   operatorHint: markup`The server retries automatically. Its output has the cause, which owners and editors also see on every page.`,
 };
@@ -62,7 +62,7 @@ export const unfinishedPublish: ErrorResponse = {
 const diskFull: ErrorResponse = {
   status: 503,
   title: "The disk is full",
-  says: `Nothing new can be saved. Existing content is safe and still readable. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
+  message: `Nothing new can be saved. Existing content is safe and still readable. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
   retrySeconds: databaseRetrySeconds,
   operatorHint: markup`Free up space where the data is stored: in <code>FIELDBOOK_DATA</code>, or on PostgreSQL's disk. No restart is
     needed.`,
@@ -71,7 +71,7 @@ const diskFull: ErrorResponse = {
 const locked: ErrorResponse = {
   status: 503,
   title: "The database is locked",
-  says: `Another process has been writing to it for several seconds. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
+  message: `Another process has been writing to it for several seconds. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
   retrySeconds: databaseRetrySeconds,
   operatorHint: markup`Check which process has the file in <code>FIELDBOOK_DATA</code> open, such as the SQLite shell.`,
 };
@@ -79,7 +79,7 @@ const locked: ErrorResponse = {
 const corrupt: ErrorResponse = {
   status: 503,
   title: "The data is corrupt",
-  says: "The requested data can't be read. Contact the administrator of this server.",
+  message: "The requested data can't be read. Contact the administrator of this server.",
   blocksSignIn: true,
   operatorHint: markup`A page of the SQLite file is corrupt. Stop the server and restore the latest good backup into an empty directory. <a href="/readyz">/readyz</a> has the details.`,
 };
@@ -95,12 +95,12 @@ export async function classifyError(store: Pick<Store, "ping">, error: unknown):
   // An overloaded database can time out on one query and still respond to the ping.
   if (!isTimeout(error) && !isSessionLookup && (await findReadinessProblem(store)) === undefined) {
     const operatorHint = markup`The server's log has the details.`;
-    return { status: 500, title: "Server error", says: serverErrorMessage, operatorHint };
+    return { status: 500, title: "Server error", message: serverErrorMessage, operatorHint };
   }
   return {
     status: 503,
     title: "The database isn't responding",
-    says: `Comments and sign-in are unavailable until it recovers, but anyone who was already signed in can still read and search the handbook. Earlier changes are safe. Reload this page in ${formatSeconds(databaseRetrySeconds)}.`,
+    message: `Comments and sign-in are unavailable until it recovers, but anyone who was already signed in can still read and search the handbook. Earlier changes are safe. Reload this page in ${formatSeconds(databaseRetrySeconds)}.`,
     retrySeconds: databaseRetrySeconds,
     blocksSignIn: true,
     operatorHint: markup`The server recovers as soon as the database does; no restart is needed. Check whether PostgreSQL
@@ -120,14 +120,15 @@ const savedCopies = markup`<h2>If you need a runbook now</h2>
 
 /** Sends an error as a page, API problem details, or plain text, depending on the client. */
 export function sendError(context: Context, errorResponse: ErrorResponse, theme: SiteTheme): Response {
-  const { status, title, says, retrySeconds, blocksSignIn, operatorHint } = errorResponse;
+  const { status, title, message, retrySeconds, blocksSignIn, operatorHint } = errorResponse;
   context.header("Cache-Control", "no-store");
   if (retrySeconds !== undefined) context.header("Retry-After", String(retrySeconds));
-  if (context.req.path.startsWith("/api/v1/")) return sendProblem(context, status, says);
-  if (!(context.req.header("Accept") ?? "").includes("text/html")) return context.text(`${title}. ${says}\n`, status);
+  if (context.req.path.startsWith("/api/v1/")) return sendProblem(context, status, message);
+  if (!(context.req.header("Accept") ?? "").includes("text/html"))
+    return context.text(`${title}. ${message}\n`, status);
   const id = getCurrentRequest()?.id;
   const main = markup`<h1>${title}</h1>
-    <p>${says}</p>
+    <p>${message}</p>
     ${blocksSignIn === true && savedCopies}
     ${operatorHint !== undefined && markup`<h2>If you run this server</h2><p>${operatorHint}${id !== undefined && markup` Request ID: <code>${id}</code>.`}</p>`}`;
   return sendPage(context, { title, theme }, main, status);

@@ -13,8 +13,8 @@ const reworded = new Map([
 
 it.each(files)("%s still fails the same way", (name) => {
   const saved = readCounterexample(readFileSync(new URL(name, dir), "utf8"));
-  const { result, says } = replayCounterexample(findSystem(saved.system), saved, saved.code);
-  expect(says).toContain("It still violates");
+  const { result, message } = replayCounterexample(findSystem(saved.system), saved, saved.code);
+  expect(message).toContain("It still violates");
   // The message differs for nodes that are now compared with the correct one.
-  if (result.property === saved.property) expect(result.says).toBe(reworded.get(saved.says) ?? saved.says);
+  if (result.property === saved.property) expect(result.message).toBe(reworded.get(saved.message) ?? saved.message);
 });

@@ -7,4 +7,4 @@ sources:
 services:
   index: { instances: 40, concurrency: 1, queue: 50, steps: [{ work: exponential 100 ms }] }
 incidents:
-  - { down: index, instances: 20, at: 30 s, for: 90 s, says: a command removes servers }
+  - { down: index, instances: 20, at: 30 s, for: 90 s, description: a command removes servers }

@@ -55,7 +55,7 @@ export const cachedPage = defineSystem<PageState, Request, Reply, undefined>({
   ...oneCall("open"),
   id: "cached-page",
   title: "A page behind a cache",
-  says: "A service reads a page’s data from its database once, and then from its cache.",
+  description: "A service reads a page’s data from its database once, and then from its cache.",
   leavesOut: "DNS, the other servers, timeouts, and changes to the data.",
   source: "The cache-aside pattern",
   node,
@@ -64,7 +64,7 @@ export const cachedPage = defineSystem<PageState, Request, Reply, undefined>({
   properties: [
     {
       id: "one-read",
-      says: "The database is read only once.",
+      description: "The database is read only once.",
       watch: () => (_node, nodes) => (nodes[2]!.state.served > 1 ? "The database was read again." : undefined),
     },
   ],

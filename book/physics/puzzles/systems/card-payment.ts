@@ -75,7 +75,7 @@ export const cardPayment = defineSystem<PaymentState, Request, Body, Config>({
   ...oneCall("buy"),
   id: "card-payment",
   title: "A payment at another company",
-  says: "A service commits its intent, calls the provider with an ID, and then commits the result.",
+  description: "A service commits its intent, calls the provider with an ID, and then commits the result.",
   leavesOut: "Declined cards, expiring keys, and the job that resumes abandoned payments.",
   source: "Leach (2017), Implementing Stripe-like Idempotency Keys in Postgres",
   node,
@@ -84,7 +84,7 @@ export const cardPayment = defineSystem<PaymentState, Request, Body, Config>({
   properties: [
     {
       id: "charged-once",
-      says: "The card is charged at most once, and before the shop is told that it was.",
+      description: "The card is charged at most once, and before the shop is told that it was.",
       watch:
         () =>
         (_node, [shop, , provider]) => {

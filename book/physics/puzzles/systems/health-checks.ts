@@ -55,7 +55,7 @@ export const healthChecks = defineSystem<CheckState, Request, Body, undefined>({
   ...oneCall("watch"),
   id: "health-checks",
   title: "Failover by health check",
-  says: "A program promotes the standby when three checks in a row time out.",
+  description: "A program promotes the standby when three checks in a row time out.",
   leavesOut: "The data, the traffic, and everything after the failover.",
   source: "GitHub’s report on its outages of September 2012",
   node,
@@ -64,7 +64,7 @@ export const healthChecks = defineSystem<CheckState, Request, Body, undefined>({
   properties: [
     {
       id: "only-if-dead",
-      says: "The standby only takes over from a dead primary.",
+      description: "The standby only takes over from a dead primary.",
       watch:
         () =>
         (_node, [, primary, standby]) =>

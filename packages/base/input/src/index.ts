@@ -17,4 +17,4 @@ export { holdsData, identifyContainer, runsScript } from "./input/container-role
 export type { ContainerRole } from "./input/container-roles.ts";
 export { assertInputSize, decodeInput, decodeText, removeFence } from "./input/decode.ts";
 export { describeForeignFormat } from "./input/foreign-formats.ts";
-export { aliasedObject } from "./aliased-object.ts";
+export { objectWithFormerKeys } from "./former-keys.ts";

@@ -2,5 +2,4 @@
 export { microsecondsPerUnit, parseDuration } from "./duration.ts";
 export { capitalize, escapeHtml, escapeRegExp, formatPercent, pluralize, quoteForShell } from "./text.ts";
 export { percentile, percentileOfUnsorted } from "./percentile.ts";
-export { resolveAliases } from "./aliases.ts";
-export type { Aliased } from "./aliases.ts";
+export { findRenamedField, renameFields } from "./renamed-fields.ts";

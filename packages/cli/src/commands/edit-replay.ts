@@ -57,7 +57,7 @@ export function buildComparisonPlan(system: System, plan: Plan, variant: string)
 /** Reports the second run's result and where its trace diverges from the first. Both runs must be recorded. */
 export function formatComparison(label: string, run: SystemRun, other: SystemRun): string {
   const difference = compareRuns(run.run, other.run);
-  const verdict = other.verdict === "holds" ? "" : `: ${other.property}. ${other.says}`;
+  const verdict = other.verdict === "holds" ? "" : `: ${other.property}. ${other.message}`;
   const summary = `${label}: ${formatVerdict(other.verdict)}${verdict}`;
   if (difference === undefined) return `${summary}\n  The traces are identical.`;
   const { same, at, one: firstEvent = "end of run", other: otherEvent = "end of run" } = difference;

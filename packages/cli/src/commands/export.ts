@@ -23,7 +23,9 @@ const recorded: RunOptions = { record: true, causes: true };
 
 /** `fieldbook export SYSTEM`: exports one run for use in another tool. */
 export function addExport(program: Command, terminal: Terminal): void {
-  const formats = exportFormats.map(({ id, name, says }) => `  ${id.padEnd(9)} ${name}. ${says}`).join("\n");
+  const formats = exportFormats
+    .map(({ id, name, description }) => `  ${id.padEnd(9)} ${name}. ${description}`)
+    .join("\n");
   const command = program
     .command("export")
     .argument("<system>", 'a system ID ("raft"), a file that exports a system, or a run saved by `fieldbook test`')
@@ -47,7 +49,7 @@ export function addExport(program: Command, terminal: Terminal): void {
       return;
     }
     writeFile(options.output, text, options.force === true);
-    terminal.err(`Wrote ${options.output}. ${format.says}\n`);
+    terminal.err(`Wrote ${options.output}. ${format.description}\n`);
   });
 }
 

@@ -191,7 +191,7 @@ function describeEvents(run: GraphRun): readonly string[] {
   const breakerSlots = Math.max(0, maxEvents - others.length);
   const breakers = new Set(run.events.filter(({ kind }) => kind === "breaker").slice(0, breakerSlots));
   const chosen = run.events.filter((event) => event.kind !== "breaker" || breakers.has(event)).slice(0, maxEvents);
-  const eventLines = chosen.map(({ at, says }) => `  ${formatClock(at).padStart(7)}  ${says}`);
+  const eventLines = chosen.map(({ at, description }) => `  ${formatClock(at).padStart(7)}  ${description}`);
   const more = run.events.length - eventLines.length;
   return ["", "Events", ...eventLines, ...(more > 0 ? [`  and ${count(more)} more (use --json for all)`] : []), ""];
 }

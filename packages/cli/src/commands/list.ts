@@ -32,18 +32,18 @@ export function addList(program: Command, terminal: Terminal, _exitStatus: ExitS
               metrics,
             }),
           ),
-          systems: systems.map(({ id, title, says, source, survives, properties, mutants }) => ({
+          systems: systems.map(({ id, title, description, source, survives, properties, mutants }) => ({
             id,
             title,
-            says,
+            description,
             source,
             survives,
             properties,
             mutants,
           })),
-          claims: claims.map(({ id, says, experiment }) => ({
+          claims: claims.map(({ id, description, experiment }) => ({
             id,
-            says,
+            description,
             experiment: experiment.id,
             system: experiment.system,
           })),
@@ -67,7 +67,7 @@ function describeAll(claims: readonly Claim[], scenarios: readonly AnyExperiment
     ],
     [
       "Claims, with their experiments (fieldbook verify ID)",
-      claims.map(({ id, says, experiment }) => `  ${id} (${experiment.id})\n      ${says}\n`),
+      claims.map(({ id, description, experiment }) => `  ${id} (${experiment.id})\n      ${description}\n`),
     ],
   ] as const;
   return parts.map(([title, lines]) => `${title}:\n${lines.join("")}`).join("\n");

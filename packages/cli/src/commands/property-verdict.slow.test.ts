@@ -9,8 +9,8 @@ const writeExperiment = (name: string, verdictForSeed: string): string =>
     `import { defineExperiment } from "fieldbook/lab";
 export const experiment = defineExperiment({
   id: "undecided", title: "Undecided", summary: "A check that may give up.", leavesOut: "Everything.",
-  parameters: {}, metrics: {}, properties: { safe: { says: "Nothing is lost." } },
-  run: (_, seed) => ({ verdicts: { safe: { verdict: ${verdictForSeed}, says: "It gave up." } }, metrics: {}, traceHash: "0", events: 1 }),
+  parameters: {}, metrics: {}, properties: { safe: { description: "Nothing is lost." } },
+  run: (_, seed) => ({ verdicts: { safe: { verdict: ${verdictForSeed}, message: "It gave up." } }, metrics: {}, traceHash: "0", events: 1 }),
   picture: () => { throw new Error("No picture."); },
 });`,
   );

@@ -24,7 +24,7 @@ interface ReplayOptions extends ReplayEdits {
 
 const collect = (text: string, previous: readonly string[] = []): readonly string[] => [...previous, text];
 
-const formatLine = ({ time, where: node, says: text }: TimelineLine): string =>
+const formatLine = ({ time, where: node, description: text }: TimelineLine): string =>
   `${(time / 1_000).toFixed(1).padStart(9)} ms  ${node.padEnd(3)} ${text}`;
 
 /** `fieldbook replay FILE`: replays a saved counterexample, optionally with edited faults. */
@@ -62,7 +62,7 @@ export function addReplay(program: Command, terminal: Terminal, exitStatus: Exit
       }
       const system = await loadSystem(options.system ?? counterexample.system);
       const code = codeOf(options.system ?? counterexample.system);
-      const { result: saved, match, says } = replayCounterexample(system, counterexample, code, { record: true });
+      const { result: saved, match, message } = replayCounterexample(system, counterexample, code, { record: true });
       const plan = applyEdits(saved.plan, options);
       const result = plan === saved.plan ? saved : runEdited(system, plan, saved.seed);
       const comparison =
@@ -78,7 +78,7 @@ export function addReplay(program: Command, terminal: Terminal, exitStatus: Exit
           match,
           verdict,
           property,
-          says,
+          message,
           traceHash: run.traceHash,
           ...timeline,
           beside: comparison && { version: options.beside, verdict: comparison.verdict },
@@ -89,7 +89,7 @@ export function addReplay(program: Command, terminal: Terminal, exitStatus: Exit
       const lines = timeline?.lines.map(formatLine);
       const faults = listFaults(plan);
       const parts = [
-        `${formatVerdict(saved.verdict)}. ${says}`,
+        `${formatVerdict(saved.verdict)}. ${message}`,
         ...(result === saved ? [] : [formatComparison("With the changed faults", saved, result)]),
         ...(comparison === undefined ? [] : [formatComparison(labelVersion(options.beside!), result, comparison)]),
         ...(lines === undefined ? [] : [lines.join("\n")]),

@@ -12,10 +12,10 @@ it("stops a run of a user's system that exceeds --timeout", () => {
     `import { defineNode, defineSystem } from "@fieldbook/engine";
 const node = defineNode({ name: "spinner", durable: [], init: () => ({}), on: {}, start() { for (;;); } });
 export const spinning = defineSystem({
-  id: "spinning", title: "Spinning", says: "", leavesOut: "", source: "", node, config: undefined,
+  id: "spinning", title: "Spinning", description: "", leavesOut: "", source: "", node, config: undefined,
   nodes: { default: 1, min: 1, max: 1 }, clients: 0, operations: 0, survives: [],
   workload: () => ({ clients: 0, timeout: 1, next: () => undefined, complete: () => ({ outcome: "ok" }) }),
-  properties: [{ id: "none", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
+  properties: [{ id: "none", description: "", judge: () => ({ verdict: "holds", message: "" }) }],
 });
 `,
   );

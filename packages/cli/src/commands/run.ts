@@ -185,7 +185,7 @@ const maxListedVerdicts = 6;
 function formatVerdictLines({ verdicts }: RunResult): string[] {
   const all = Object.entries(verdicts);
   const listed = all.length <= maxListedVerdicts ? all : all.filter(([, { verdict }]) => verdict !== "holds");
-  const lines = listed.map(([name, { verdict, says }]) => `${formatVerdict(verdict)}: ${name}. ${says}`);
+  const lines = listed.map(([name, { verdict, message }]) => `${formatVerdict(verdict)}: ${name}. ${message}`);
   const others = all.length - listed.length;
   if (others === 0) return lines;
   const subject = listed.length === 0 ? `all ${others} properties` : `the other ${others} properties`;
@@ -193,8 +193,12 @@ function formatVerdictLines({ verdicts }: RunResult): string[] {
 }
 
 /** The labels for a service chart. */
-const describeServiceChart = ({ graph, latency, says }: Extract<Visualization, { readonly kind: "service" }>): string =>
-  `${[says, graph.says, latency.says].join("\n")}\n`;
+const describeServiceChart = ({
+  graph,
+  latency,
+  description,
+}: Extract<Visualization, { readonly kind: "service" }>): string =>
+  `${[description, graph.description, latency.description].join("\n")}\n`;
 
 /** Renders the parts of a figure that work in a terminal. */
 function drawDiagram(diagram: Visualization): string {
@@ -207,7 +211,7 @@ function drawDiagram(diagram: Visualization): string {
             .slice(0, 12)
             .map(({ x, y }) => `${label} (${diagram.x.label} = ${x}): ${y.toFixed(2)} ${diagram.y.unit}`.trimEnd()),
     );
-    return `${lines.join("\n")}\n${diagram.says}\n`;
+    return `${lines.join("\n")}\n${diagram.description}\n`;
   }
   if (diagram.kind === "time-series") {
     const lines = diagram.panels.flatMap(({ title, unit, series }) =>

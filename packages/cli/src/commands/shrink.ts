@@ -104,13 +104,14 @@ function describe(system: System, shrunk: ShrinkResult, timeline: Timeline): str
   const { result } = shrunk;
   const budgetNote = shrunk.complete ? "" : " (the budget ran out: --budget 20000 may find a smaller run)";
   const lines = [
-    `${formatVerdict("violated")}: ${result.property}. ${result.says}${placeOf(result.run.alarm?.error)}`,
+    `${formatVerdict("violated")}: ${result.property}. ${result.message}${placeOf(result.run.alarm?.error)}`,
     ...describeMutant(system, result),
     "",
     `Seed ${result.seed}, ${describeSize(result, timeline)}. Shrunk to ${pluralize(shrunk.events, "event")} in ${count(shrunk.replays)} replays${budgetNote}`,
     "",
     ...timeline.lines.map(
-      ({ time, where: node, says }) => `${(time / 1_000).toFixed(1).padStart(9)} ms  ${node.padEnd(3)} ${says}`,
+      ({ time, where: node, description }) =>
+        `${(time / 1_000).toFixed(1).padStart(9)} ms  ${node.padEnd(3)} ${description}`,
     ),
     "",
   ];
@@ -137,7 +138,7 @@ function describeMutant(system: System, { plan, property }: SystemRun): readonly
   const mutant = system.mutants.find(({ id }) => id === plan.mutant);
   const isStepProperty = system.properties.some(({ id, kind }) => id === property && kind === "step");
   return [
-    ...(mutant === undefined ? [] : [`Mutant ${mutant.id}: ${mutant.says}`]),
+    ...(mutant === undefined ? [] : [`Mutant ${mutant.id}: ${mutant.description}`]),
     ...(isStepProperty ? ["This deviates from the protocol, but no run was found in which it affected a client."] : []),
   ];
 }

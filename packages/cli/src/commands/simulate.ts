@@ -38,7 +38,7 @@ const maxTraces = 500;
 
 /** Adds `fieldbook simulate`, which runs a service graph under load and compares it with a control. */
 export function addSimulate(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
-  const formats = graphExportFormats.map(({ id, says }) => `  ${id.padEnd(13)} ${says}`).join("\n");
+  const formats = graphExportFormats.map(({ id, description }) => `  ${id.padEnd(13)} ${description}`).join("\n");
   program
     .command("simulate")
     .argument("<file>", "a service graph in YAML; see docs/reference/service-graph.md")
@@ -223,5 +223,5 @@ function writeExport(graph: ServiceGraph, seed: number, options: SimulateOptions
     return;
   }
   writeFile(options.output, text, options.force === true);
-  terminal.err(`Wrote ${options.output}. ${format.says}\n`);
+  terminal.err(`Wrote ${options.output}. ${format.description}\n`);
 }

@@ -22,9 +22,9 @@ it("replays disputes only for the claims being verified", async () => {
   const terminal = { out: (text: string) => void (out += text), err: () => {}, interactive: false };
   const args = ["verify", claim.id, "--json", "--threads", "1"];
   expect(await runProgram(args, terminal, { FIELDBOOK_DATA: scratch })).toBe(0);
-  const [proof] = JSON.parse(out) as { disputes: readonly { says: string }[] }[];
+  const [proof] = JSON.parse(out) as { disputes: readonly { message: string }[] }[];
   expect(proof?.disputes).toMatchObject([{ claim: claim.id, threadId, reproduced: false }]);
-  expect(proof?.disputes[0]?.says).toContain("In the run with seed 3");
+  expect(proof?.disputes[0]?.message).toContain("In the run with seed 3");
 });
 
 it("skips disputes if there's no server data, and doesn't create any", async () => {
@@ -49,8 +49,8 @@ it("ignores another application's database", async () => {
 it("fails a claim if a reader's counterexample still reproduces", async () => {
   const common = { claim: claim.id, system: null, since: 0, engine: "0".repeat(12) };
   const disputes = [
-    { ...common, threadId: "one", reproduced: true, says: "Usage exceeded the limit." },
-    { ...common, threadId: "two", reproduced: false, says: "Usage stayed within the limit." },
+    { ...common, threadId: "one", reproduced: true, message: "Usage exceeded the limit." },
+    { ...common, threadId: "two", reproduced: false, message: "Usage stayed within the limit." },
   ];
   let out = "";
   const terminal = { out: (text: string) => void (out += text), err: () => {}, interactive: false };

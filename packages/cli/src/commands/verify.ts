@@ -54,9 +54,9 @@ export async function replayDisputes(
 
 /** Formats the current result of each disputed run. */
 function describeDisputes(disputes: readonly Dispute[]): string {
-  const lines = disputes.map(({ claim, threadId, reproduced, says }) => {
+  const lines = disputes.map(({ claim, threadId, reproduced, message }) => {
     const mark = reproduced ? "✕ disputed" : "? no longer reproduced, still open";
-    return `${mark}  ${claim ?? ""}\n    thread ${threadId}: ${says}\n`;
+    return `${mark}  ${claim ?? ""}\n    thread ${threadId}: ${message}\n`;
   });
   const reproducedCount = disputes.filter(({ reproduced }) => reproduced).length;
   return `${lines.join("")}Readers' counterexamples: ${count(disputes.length)} replayed, ${count(reproducedCount)} reproduced.\n`;
@@ -235,7 +235,7 @@ function parseThreads(text: string): number {
 
 function describeProof(claim: Claim, evidence: Evidence): string {
   const formatSide = (name: string, result: SideEvidence): string =>
-    `    ${name}: expected "${result.expect.kind}", found ${result.says}${result.met ? "" : "  ← not as expected"}\n`;
+    `    ${name}: expected "${result.expect.kind}", found ${result.message}${result.met ? "" : "  ← not as expected"}\n`;
   const mark = isProved(evidence) ? "✓ verified" : "✕ FALSE   ";
   const problem = controlProblem(evidence.sides.claim.expect, evidence.sides.control.expect);
   const sides = `${formatSide("claim  ", evidence.sides.claim)}${formatSide("control", evidence.sides.control)}`;

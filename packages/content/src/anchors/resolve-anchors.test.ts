@@ -100,7 +100,7 @@ describe("an anchor in edited text", () => {
   });
 
   it("on a claim follows the claim, and is lost if the claim is deleted", () => {
-    const anchor = selectorsFor(old, { kind: "claim", claim: "five-laws", says: "Five laws hold." });
+    const anchor = selectorsFor(old, { kind: "claim", claim: "five-laws", description: "Five laws hold." });
     const elsewhere = { id: "operate/other", blocks: [claim("five-laws")] };
     expect(resolveAnchors([anchor], indexRevision([old]))[0]?.state).toBe("exact");
     expect(resolveAnchors([anchor], indexRevision([elsewhere]))[0]).toMatchObject({

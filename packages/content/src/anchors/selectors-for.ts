@@ -15,7 +15,7 @@ export type Selection =
       /** Name of one of its figures. */
       readonly figure?: string;
       /** The claim's sentence, stored in case the claim is later deleted. */
-      readonly says?: string;
+      readonly description?: string;
     }
   | { readonly kind: "block"; readonly block: string }
   | ({
@@ -73,15 +73,15 @@ function getSurroundingText(
 
 function buildClaimSelectors(
   chapter: AnchorChapter,
-  { claim, figure, says }: Selection & { kind: "claim" },
+  { claim, figure, description }: Selection & { kind: "claim" },
 ): AnchorSelector[] {
   const claims = chapter.blocks.filter(({ kind }) => kind === "claim").map(({ text }) => text);
   if (!claims.includes(claim)) {
     throw new AnchorError(`The chapter "${chapter.id}" has no claim "${claim}". ${suggestNames(claim, claims)}`);
   }
   const fragment = { type: "FragmentSelector", value: claim, figure } as const;
-  if (says === undefined) return [fragment];
-  return [fragment, { type: "TextQuoteSelector", exact: says, prefix: "", suffix: "" }];
+  if (description === undefined) return [fragment];
+  return [fragment, { type: "TextQuoteSelector", exact: description, prefix: "", suffix: "" }];
 }
 
 function buildTextSelectors(

@@ -39,7 +39,7 @@ const rowSchemas = {
     command: v.optional(textSchema),
     /** Features the tool on /tools/, with this many lines of the first output in its guide. */
     outputLines: v.optional(v.number()),
-    says: textSchema,
+    description: textSchema,
     chapters: v.array(textSchema, "expected a list of chapters"),
   }),
 } as const;

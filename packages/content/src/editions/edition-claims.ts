@@ -27,7 +27,7 @@ import type { Override, PinnedText } from "./override.ts";
 function pinClaim(claim: Claim): PinnedText {
   const formatSide = (name: string, claimSide: ClaimSide): string =>
     `${name}: ${formatValues(completeValues(claim, claimSide))}; ${formatExpectation(claimSide.expect)}`;
-  const text = [claim.says, formatSide("claim", claim), formatSide("control", claim.control)].join("\n");
+  const text = [claim.description, formatSide("claim", claim), formatSide("control", claim.control)].join("\n");
   return { hash: hashContent("claim", text), text };
 }
 
@@ -117,7 +117,7 @@ export function overlayClaims(
         new ContentError(conflict, `The claim "${id}" can no longer run. ${conflict.problem}`, conflict.hint),
       );
       retired.set(id, describeRetiredClaim(entry));
-      overrides.push({ ...fields, state: "base gone", ours: entry.says });
+      overrides.push({ ...fields, state: "base gone", ours: entry.description });
       continue;
     }
     const added = buildCustomClaim(plan, index, claims);
@@ -132,11 +132,11 @@ export function overlayClaims(
   return { claims: merged, overrides, retired };
 }
 
-const describeRetiredClaim = ({ says, why, control, leavesOut, breaksWhen }: OwnClaimEntry): readonly string[] =>
+const describeRetiredClaim = ({ description, why, control, leavesOut, breaksWhen }: OwnClaimEntry): readonly string[] =>
   [
-    `Not verified, because its simulation can no longer run: ${says}`,
+    `Not verified, because its simulation can no longer run: ${description}`,
     why,
-    `${control.label}: ${control.says}`,
+    `${control.label}: ${control.description}`,
     control.why,
     `What the model leaves out: ${leavesOut}`,
     `When it breaks: ${breaksWhen}`,
@@ -223,7 +223,7 @@ function withEditionParameters(claim: Claim, entry: ClaimEntry, plan: EditionPla
   try {
     return declareClaim({
       ...claim,
-      says: entry.says ?? claim.says,
+      description: entry.description ?? claim.description,
       // The scene's captions describe a run with the handbook's numbers.
       scene: undefined,
       slider: claim.slider ?? claim.scene?.sliders?.find(({ onlyIf }) => onlyIf === undefined),
@@ -231,7 +231,7 @@ function withEditionParameters(claim: Claim, entry: ClaimEntry, plan: EditionPla
       expect: resolveExpectation(claim.expect, entry, plan, index),
       control: {
         ...claim.control,
-        says: entry.controlSays ?? claim.control.says,
+        description: entry.controlDescription ?? claim.control.description,
         parameters: { ...claim.control.parameters, ...Object.fromEntries(shared), ...entry.control },
         expect: resolveExpectation(claim.control.expect, entry, plan, index),
       },

@@ -1,4 +1,4 @@
-import { aliasedObject, findLines, textSchema } from "@fieldbook/input";
+import { objectWithFormerKeys, findLines, textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import type { SourceLocation } from "../content-error.ts";
 import { ContentError } from "../content-error.ts";
@@ -60,28 +60,28 @@ const expectSchema = v.union(
 );
 
 /** The arguments to the lab's `claim` function, as data. */
-const ownClaimSchema = aliasedObject(
+const ownClaimSchema = objectWithFormerKeys(
   {
     id: keySchema,
     experiment: keySchema,
-    says: textSchema,
+    description: textSchema,
     parameters: valuesSchema,
     expect: expectSchema,
     label: v.exactOptional(textSchema),
     found: ignoredSchema,
     why: v.exactOptional(textSchema),
     inFigure: v.exactOptional(textSchema),
-    control: aliasedObject(
+    control: objectWithFormerKeys(
       {
         label: textSchema,
-        says: textSchema,
+        description: textSchema,
         parameters: valuesSchema,
         expect: expectSchema,
         found: ignoredSchema,
         why: v.exactOptional(textSchema),
         inFigure: v.exactOptional(textSchema),
       },
-      { description: "says" },
+      { says: "description" },
     ),
     knobs: v.optional(v.array(textSchema)),
     guess: ignoredSchema,
@@ -92,7 +92,7 @@ const ownClaimSchema = aliasedObject(
     leavesOut: textSchema,
     breaksWhen: textSchema,
   },
-  { description: "says" },
+  { says: "description" },
 );
 
 const editionSchema = v.strictObject({
@@ -140,7 +140,7 @@ const editionSchema = v.strictObject({
   ),
   claims: v.optional(
     v.array(
-      aliasedObject(
+      objectWithFormerKeys(
         {
           claim: keySchema,
           pin: pinSchema,
@@ -150,14 +150,14 @@ const editionSchema = v.strictObject({
           /** Parameters for the control only. */
           control: v.optional(valuesSchema),
           /** Replacement sentences for the claim and the control, if the originals mention numbers. */
-          says: v.optional(textSchema),
-          controlSays: v.optional(textSchema),
+          description: v.optional(textSchema),
+          controlDescription: v.optional(textSchema),
           /** The closed form for these numbers, if the claim is checked against one. */
           expect: v.optional(
             v.strictObject({ value: numberSchema, formula: textSchema, within: v.optional(numberSchema) }),
           ),
         },
-        { description: "says", controlDescription: "controlSays" },
+        { says: "description", controlSays: "controlDescription" },
       ),
       "expected a list of claims",
     ),

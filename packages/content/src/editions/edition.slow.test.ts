@@ -36,12 +36,12 @@ describe("an edition", () => {
     writeEdition(`ownClaims:
   - id: votes
     experiment: raft
-    says: A server votes for any log.
+    description: A server votes for any log.
     parameters: { mistake: votes-for-any-log }
     expect: { violated: votes-are-given, seeds: 20 }
     control:
       label: As in the paper
-      says: It does not.
+      description: It does not.
       parameters: { mistake: none }
       expect: { holds: votes-are-given, seeds: 20 }
     guess: { question: Does it?, options: [Yes, No], answer: 0 }
@@ -234,7 +234,9 @@ terms: [{ replace: availability, why: Ours. }]
       join(paths.book, "ledger.yaml"),
       `${readFileSync(join(paths.book, "ledger.yaml"), "utf8")}- { date: 2026-11-24, practice: operate/series, from: ready for production, to: trial, who: T, why: W. }\n`,
     );
-    const changed = claims.map((claim) => (claim.id === "twenty" ? { ...claim, says: "Twenty, reworded." } : claim));
+    const changed = claims.map((claim) =>
+      claim.id === "twenty" ? { ...claim, description: "Twenty, reworded." } : claim,
+    );
     const book = assembleEdition(paths.dir, { bookDir: paths.book, claims: changed });
     expect(book.overrides.map(({ target, state }) => [target, state])).toEqual([
       ["page", "base changed"],

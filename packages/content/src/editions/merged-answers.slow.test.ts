@@ -59,7 +59,7 @@ describe.each([
     expect(listPages()).toEqual({ "answers/cache": ["Which queue? Use Kafka.", ...cache] });
     expect(assemble().overrides).toMatchObject([{ id: `${page}#queue`, state: "base gone" }]);
     const { chapter } = listAnswerPages(assemble())[0]!;
-    const markdown = renderChapterMarkdown(chapter, () => ({ says: "", control: "", leavesOut: "" }));
+    const markdown = renderChapterMarkdown(chapter, () => ({ description: "", control: "", leavesOut: "" }));
     expect(listSearchEntries(new Map([[page, markdown]])).find(({ id }) => id.endsWith("#cache"))).toMatchObject({
       lead: "Which queue? Use Kafka. Use none.",
       warning: cache[1],
@@ -103,7 +103,7 @@ it("finds the warning below the line for managed services", () => {
   writeEdition("");
   writeAnswer("cache", "Which cache?", cacheBody.replace("\n\n", "\n\n**On a managed service:** Ask.\n\n"));
   const { chapter } = listAnswerPages(assemble())[0]!;
-  const markdown = renderChapterMarkdown(chapter, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown(chapter, () => ({ description: "", control: "", leavesOut: "" }));
   expect(listSearchEntries(new Map([[page, markdown]])).find(({ id }) => id.endsWith("#cache"))?.warning).toBe(
     cache[1],
   );

@@ -86,7 +86,7 @@ it.each([
 ])("shows the same default in search and in lists: %s %s with %j", (action, id, text, expected) => {
   override(action, id, text);
   const chapter = getChapter();
-  const markdown = renderChapterMarkdown(chapter, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown(chapter, () => ({ description: "", control: "", leavesOut: "" }));
   const leads = listSearchEntries(new Map([[page, markdown]])).flatMap(({ lead }) => lead ?? []);
   expect(leads[0]).toBe(expected);
   expect(listAnswers(chapter).map(({ lead }) => lead.flatMap((block) => block.text.split("\n")).join(" "))).toEqual(

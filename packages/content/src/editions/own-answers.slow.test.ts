@@ -49,7 +49,7 @@ function publish(files: Readonly<Record<string, string>>, plan = "") {
   };
 }
 
-const describeClaim = () => ({ says: "", control: "", leavesOut: "" });
+const describeClaim = () => ({ description: "", control: "", leavesOut: "" });
 
 function exportAnswer(text: string): string {
   const { chapter } = publish({ [file]: text, "answers/map.png": "png" }).page;

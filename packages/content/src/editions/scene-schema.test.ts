@@ -10,12 +10,12 @@ useEdition();
 const plan = `ownClaims:
   - id: ours
     experiment: retry-storm
-    says: It stays down.
+    description: It stays down.
     parameters: { policy: naive }
     expect: { violated: recovers, seeds: 5 }
     control:
       label: With a budget
-      says: It recovers.
+      description: It recovers.
       parameters: { policy: budget }
       expect: { holds: recovers, seeds: 5 }
     guess: { question: Does it recover?, options: [Yes, No], answer: 1 }

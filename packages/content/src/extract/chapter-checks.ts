@@ -5,7 +5,7 @@ import { getChapterSubject } from "../chapter.ts";
 export interface ChapterCheck {
   /** "operate/ducks-in-a-row#backup-was-restored" */
   readonly id: string;
-  readonly says: string;
+  readonly description: string;
   readonly evidence: string;
   readonly chapter: { readonly id: string; readonly title: string };
 }
@@ -19,7 +19,7 @@ export const collectChapterChecks = (chapters: readonly Chapter[]): readonly Cha
         return [
           {
             id: `${chapter.id}#${id}`,
-            says: text,
+            description: text,
             evidence,
             chapter: { id: chapter.id, title: getChapterSubject(chapter) },
           },

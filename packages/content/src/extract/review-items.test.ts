@@ -28,8 +28,8 @@ test("extracts the bold lead-ins under a review's heading, with their reasons", 
       id: "who",
       title: "Who",
       items: [
-        { says: "One owner.", reason: "Shared ownership means no ownership." },
-        { says: "A runbook for each alert.", reason: "It says what to check." },
+        { description: "One owner.", reason: "Shared ownership means no ownership." },
+        { description: "A runbook for each alert.", reason: "It says what to check." },
       ],
     },
   ]);

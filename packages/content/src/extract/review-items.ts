@@ -6,7 +6,7 @@ import type { Chapter } from "../chapter.ts";
 /** An item in the production readiness review. */
 export interface ReviewItem {
   /** The requirement, such as "A runbook for each alert." */
-  readonly says: string;
+  readonly description: string;
   readonly reason: string;
 }
 
@@ -43,8 +43,8 @@ export function extractReviewItems({ blocks }: Pick<Chapter, "blocks">, heading:
       const [opening] = item.children;
       const bold = opening?.type === "paragraph" ? opening.children[0] : undefined;
       if (bold?.type !== "strong") continue;
-      const says = toCanonicalText(bold);
-      groups.at(-1)?.items.push({ says, reason: toUncitedText(item).slice(says.length).trim() });
+      const description = toCanonicalText(bold);
+      groups.at(-1)?.items.push({ description, reason: toUncitedText(item).slice(description.length).trim() });
     }
   }
   return groups.filter(({ items }) => items.length > 0);

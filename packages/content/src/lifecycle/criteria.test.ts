@@ -16,7 +16,7 @@ const side = (met: boolean, digest: string) =>
   ({ met, digest, parameters: {} }) as unknown as Evidence["sides"]["claim"];
 const evidence = (claim: string, controlMet = true, date = "2026-11-23"): Evidence => ({
   claim,
-  says: "It holds.",
+  description: "It holds.",
   engine: { version: "0.1.0", digest: "aaaaaaaaaaaa" },
   date,
   sides: { claim: side(true, "11111111"), control: side(controlMet, "22222222") },
@@ -68,7 +68,7 @@ describe("ready for production", () => {
 
   it("fails, with the result, for a refuted claim or a control that doesn't fail", () => {
     const met = side(true, "1");
-    const unmet = { met: false, expect: { kind: "holds" }, says: "violated in 3 runs" };
+    const unmet = { met: false, expect: { kind: "holds" }, message: "violated in 3 runs" };
     const createProofs = (sides: object) => new Map([["twenty", { claim: "twenty", sides } as unknown as Evidence]]);
     expect(listProblems({ proofs: new Map(), refuted: createProofs({ claim: unmet, control: met }) })[0]).toMatch(
       /: The claim "twenty" is false: expected "holds", found violated in 3 runs\.$/,

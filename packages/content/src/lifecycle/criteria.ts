@@ -38,7 +38,7 @@ type Problem = Omit<UnmetCriterion, "criterion">;
 
 interface Criterion {
   /** The wording used in the documentation. */
-  readonly says: string;
+  readonly description: string;
   readonly find: (chapter: Chapter, context: CriteriaContext) => readonly Problem[];
 }
 
@@ -99,7 +99,7 @@ export function refutation({ claim, sides }: Evidence): Omit<Problem, "place"> {
     ? `The control for the claim "${claim}" doesn't fail as expected`
     : `The claim "${claim}" is false`;
   return {
-    problem: `${subject}: expected "${failedSide.expect.kind}", found ${failedSide.says}.`,
+    problem: `${subject}: expected "${failedSide.expect.kind}", found ${failedSide.message}.`,
     hint: "Fix its sentence and expectation, or remove it; an edition can also move the chapter to another ring.",
   };
 }
@@ -185,23 +185,26 @@ const findDisputed = (chapter: Chapter, { disputed }: CriteriaContext): readonly
 
 /** All criteria by ID. */
 export const criteria = {
-  "review-in-date": { says: "A person has reviewed it, and the review is up to date.", find: findReviewProblems },
+  "review-in-date": {
+    description: "A person has reviewed it, and the review is up to date.",
+    find: findReviewProblems,
+  },
   "claims-proved": {
-    says: "Every claim is verified with the current engine.",
+    description: "Every claim is verified with the current engine.",
     find: (chapter, context) => [...findUnproved(chapter, context), ...findRetired(chapter)],
   },
-  "numbers-right": { says: "Each number quoted from a claim matches its evidence.", find: findIncorrectNumbers },
-  "has-control": { says: "At least one claim has a control that fails as expected.", find: findMissingControl },
-  "has-source": { says: "It cites at least one source.", find: findTooFewSources(1) },
-  "two-sources": { says: "It cites at least two sources.", find: findTooFewSources(2) },
+  "numbers-right": { description: "Each number quoted from a claim matches its evidence.", find: findIncorrectNumbers },
+  "has-control": { description: "At least one claim has a control that fails as expected.", find: findMissingControl },
+  "has-source": { description: "It cites at least one source.", find: findTooFewSources(1) },
+  "two-sources": { description: "It cites at least two sources.", find: findTooFewSources(2) },
   "sources-checked": {
-    says: `Each source was checked, and within the last ${sourceCheckDays} days if it can change.`,
+    description: `Each source was checked, and within the last ${sourceCheckDays} days if it can change.`,
     find: findStaleSources,
   },
-  "managers-box": { says: "It has a box for managers.", find: findMissingBox("manager") },
-  "executives-box": { says: "It has a box for executives.", find: findMissingBox("executive") },
-  "limits-said": { says: "It has a section on its limits.", find: findMissingLimits },
-  "not-disputed": { says: "No open counterexample disputes a claim.", find: findDisputed },
+  "managers-box": { description: "It has a box for managers.", find: findMissingBox("manager") },
+  "executives-box": { description: "It has a box for executives.", find: findMissingBox("executive") },
+  "limits-said": { description: "It has a section on its limits.", find: findMissingLimits },
+  "not-disputed": { description: "No open counterexample disputes a claim.", find: findDisputed },
 } satisfies Readonly<Record<string, Criterion>>;
 
 export type CriterionId = keyof typeof criteria;

@@ -41,8 +41,8 @@ export function verificationStatus(
 /** Changes when a claim, its engine, or any of its runs changes. Independent of the order of claims in the chapter. */
 function computeDigest(proofs: readonly Evidence[]): string {
   const lines = proofs.map(
-    ({ claim, says, engine, sides }) =>
-      `${claim} ${engine.digest} ${sides.claim.digest} ${sides.control.digest} ${says}`,
+    ({ claim, description, engine, sides }) =>
+      `${claim} ${engine.digest} ${sides.claim.digest} ${sides.control.digest} ${description}`,
   );
   return createHash("sha256").update(lines.toSorted().join("\n")).digest("hex").slice(0, 12);
 }

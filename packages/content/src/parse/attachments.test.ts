@@ -121,7 +121,7 @@ describe("a figure", () => {
   });
 
   it("becomes its alt text in plain Markdown", () => {
-    const markdown = renderChapterMarkdown(parse(figure), () => ({ says: "", control: "", leavesOut: "" }));
+    const markdown = renderChapterMarkdown(parse(figure), () => ({ description: "", control: "", leavesOut: "" }));
     expect(markdown).toContain("*Figure: A log keeps records.*");
   });
 });

@@ -45,6 +45,6 @@ test.each([
   ['{id="twenty" as=scene}', "has no scene"],
   ['{id="twenty" as=runs}', "about a property"],
   ['{id="twenty" as=bars show="lost:bad:lost; wait:retry:waiting"}', "different units"],
-])("rejects ::claim%s", (rest, says) => {
-  expect(catchContentError(() => readView(`::claim${rest}`)).message).toContain(says);
+])("rejects ::claim%s", (rest, message) => {
+  expect(catchContentError(() => readView(`::claim${rest}`)).message).toContain(message);
 });

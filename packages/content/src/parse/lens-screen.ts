@@ -133,14 +133,18 @@ export function readChecklist(
     const { label: id, rest } = splitLabel(paragraph, /^([a-z0-9]+(?:-[a-z0-9]+)+): +/);
     if (id === undefined) return reject("This checklist item needs an ID of at least two words.");
     if (checks.some((check) => check.id === id)) return reject(`The ID "${id}" is used twice here.`);
-    const [says, evidence] = splitEvidence(rest);
+    const [description, evidence] = splitEvidence(rest);
     if (evidence === undefined) return reject("This checklist item doesn't say what counts as evidence.");
-    const check = { type: "paragraph", children: [...says] } satisfies Paragraph;
+    const check = { type: "paragraph", children: [...description] } satisfies Paragraph;
     const proof = { type: "paragraph", children: [...evidence] } satisfies Paragraph;
     assertLength({ ...check, position: item.position, data: item.data }, limits.check, "check", path);
     assertLength({ ...proof, position: item.position, data: item.data }, limits.evidence, "evidence", path);
     checks.push({ id, text: toCanonicalText(check), evidence: toCanonicalText(proof).replace(/^Evidence: /, "") });
-    const content: PhrasingContent[] = [...says, { type: "text", value: " " }, createSpan("check-evidence", evidence)];
+    const content: PhrasingContent[] = [
+      ...description,
+      { type: "text", value: " " },
+      createSpan("check-evidence", evidence),
+    ];
     return { ...item, data: { hProperties: { dataCheck: id } }, children: [{ ...paragraph, children: content }] };
   });
   return { items, checks };
@@ -194,7 +198,7 @@ export function readLabeledLines(list: List, expectedLabels: readonly string[], 
     const [paragraph] = item.children;
     const expected = expectedLabels[index];
     const pattern = new RegExp(`^(${expected === "Cost" ? `Cost|${legacyCostLabel}` : (expected ?? "-")}): +`);
-    const { label, rest: says } =
+    const { label, rest: description } =
       paragraph?.type === "paragraph" ? splitLabel(paragraph, pattern) : { label: undefined, rest: [] };
     if (label === undefined || expected === undefined || paragraph?.type !== "paragraph") {
       throw new ContentError(locateNode(item, path), "This line doesn't belong here.", `The lines are: ${labels}.`);
@@ -202,7 +206,7 @@ export function readLabeledLines(list: List, expectedLabels: readonly string[], 
     const content = [
       createSpan("lens-label", [{ type: "text", value: `${expected}:` }]),
       { type: "text" as const, value: " " },
-      ...says,
+      ...description,
     ];
     return { ...item, children: [{ ...paragraph, children: content }] };
   });

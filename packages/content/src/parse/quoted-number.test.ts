@@ -11,12 +11,12 @@ const shared = {
   leavesOut: "",
   breaksWhen: "",
 } as const;
-const control = { label: "Repair", says: "Never.", parameters: { readRepair: true } };
+const control = { label: "Repair", description: "Never.", parameters: { readRepair: true } };
 
 const propertyClaim = claim({
   ...shared,
   id: "reads-are-stale",
-  says: "Now and then.",
+  description: "Now and then.",
   parameters: { readRepair: false },
   expect: violated("linearizable", { seeds: 2_000 }),
   control: { ...control, expect: holds("linearizable", { seeds: 2_000 }) },
@@ -26,7 +26,7 @@ const prediction = { value: 53.5, formula: "two round trips", seeds: 2_000 };
 const metricClaim = claim({
   ...shared,
   id: "repair-costs",
-  says: "A round trip.",
+  description: "A round trip.",
   parameters: { readRepair: false },
   expect: agrees("readLatency", { ...prediction, within: 0.5 }),
   control: { ...control, expect: differs("readLatency", { ...prediction, by: 20 }) },
@@ -37,7 +37,7 @@ function makeEvidence(subject: Claim, violatedRuns: number): Evidence {
     parameters: { ...subject.parameters, loss: 0.5, operations: 1_000 },
     expect: expected,
     met: true,
-    says: "",
+    message: "",
     interval: { low: 0.042, high: 0.061 },
     ...("property" in expected ? { violated: violations } : {}),
     metrics: {
@@ -51,7 +51,7 @@ function makeEvidence(subject: Claim, violatedRuns: number): Evidence {
   });
   const engine = { version: "0.0.0", digest: "0123456789ab" };
   const sides = { claim: side(subject.expect, violatedRuns, 53.58), control: side(subject.control.expect, 0, 27.83) };
-  return { claim: subject.id, says: subject.says, engine, date: "2026-11-23", sides };
+  return { claim: subject.id, description: subject.description, engine, date: "2026-11-23", sides };
 }
 
 const quote = (text: string, overrides: Partial<QuotedNumber> = {}): QuotedNumber => ({

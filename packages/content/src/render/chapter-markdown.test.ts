@@ -5,7 +5,7 @@ import { editChapter, parseFixture } from "../small-book.fixture.ts";
 
 const render = (text?: string): string =>
   renderChapterMarkdown(parseFixture(text), (id) => ({
-    says: `${id} holds.`,
+    description: `${id} holds.`,
     control: "It fails without the fix.",
     leavesOut: "Disks.",
   }));
@@ -28,7 +28,11 @@ test("carries a reworded answer's ID and errors, in comments that can be removed
   const blocks = chapter.blocks.map((block) =>
     block.id === "new-title" ? { ...block, id: answer.id, answer } : block,
   );
-  const markdown = renderChapterMarkdown({ ...chapter, blocks }, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown({ ...chapter, blocks }, () => ({
+    description: "",
+    control: "",
+    leavesOut: "",
+  }));
   expect(splitMarkdown("a/b", markdown).map(toSearchEntry)).toContainEqual(
     expect.objectContaining({ id: "a/b#old-title", heading: "New title", lead: "Stop.", errors: answer.errors }),
   );
@@ -43,7 +47,11 @@ test.each([
   const chapter = parseFixture(editChapter('::claim{id="twenty"}', '::claim{id="twenty"}\n\n### Down\n\nStop.'));
   const answer = { id: "down", topic, errors: [] };
   const blocks = chapter.blocks.map((block) => (block.id === answer.id ? { ...block, answer } : block));
-  const markdown = renderChapterMarkdown({ ...chapter, blocks }, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown({ ...chapter, blocks }, () => ({
+    description: "",
+    control: "",
+    leavesOut: "",
+  }));
   const entries = splitMarkdown("a/b", markdown).map(toSearchEntry);
   expect(entries.find(({ id }) => id === "a/b#down")!.isEmergency).toBe(isEmergency);
 });

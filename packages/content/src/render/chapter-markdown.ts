@@ -46,7 +46,7 @@ interface EditionFacts {
 
 /** The text form of a claim. */
 export interface ClaimSentences {
-  readonly says: string;
+  readonly description: string;
   readonly control: string;
   readonly leavesOut: string;
   /** The result with an edition's numbers. */
@@ -55,9 +55,9 @@ export interface ClaimSentences {
 
 function toBlockNodes(block: Block, claims: (id: string) => ClaimSentences, context: MarkdownContext): RootContent[] {
   if (block.kind === "claim") {
-    const { says, control, leavesOut, edition } = claims(block.claim);
+    const { description, control, leavesOut, edition } = claims(block.claim);
     return [
-      note("Claim", says),
+      note("Claim", description),
       note("Control", control),
       note("Left out of the model", leavesOut),
       ...(edition === undefined ? [] : [note("Edition result", edition)]),

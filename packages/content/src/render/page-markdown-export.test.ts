@@ -16,7 +16,7 @@ import { renderChapterMarkdown } from "./chapter-markdown.ts";
 useEdition();
 
 const company = "A --> B";
-const describeClaim = () => ({ says: "", control: "", leavesOut: "" });
+const describeClaim = () => ({ description: "", control: "", leavesOut: "" });
 const render = (page: Chapter): string =>
   renderChapterMarkdown(page, describeClaim, undefined, undefined, undefined, { company });
 

@@ -17,7 +17,7 @@ test("collapses the answer, and links to the figure and to the result's run", ()
 
 test("prints the answer as plain text on paper and in Markdown", () => {
   expect(renderChapter(chapter, { ...options, medium: "paper" }).html).toContain("It is 99%.</p>\n</blockquote>");
-  const markdown = renderChapterMarkdown(chapter, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown(chapter, () => ({ description: "", control: "", leavesOut: "" }));
   expect(markdown).toContain("And with ten?\n\n> **Answer**\n>\n> It is 99%.");
 });
 
@@ -57,7 +57,7 @@ test("names the right choice only in the answer, on a page, on paper, and in Mar
   const parsed = parseFixture(write(choices));
   expect(render(choices)).toMatch(/<li>Worse<\/li>\s<li>Better<\/li>.*<details>.*B is right/s);
   expect(renderChapter(parsed, { ...options, medium: "paper" }).html).toMatch(/Better.*<blockquote>.*B is right/s);
-  const markdown = renderChapterMarkdown(parsed, () => ({ says: "", control: "", leavesOut: "" }));
+  const markdown = renderChapterMarkdown(parsed, () => ({ description: "", control: "", leavesOut: "" }));
   expect(markdown).toMatch(/[-*] Worse\n[-*] Better\n\n> \*\*Answer\*\*\n>\n> Better\n/);
 });
 

@@ -164,7 +164,7 @@ const dispute = v.strictObject({
   system: v.nullable(v.string()),
   threadId: id,
   since: number,
-  says: v.string(),
+  message: v.string(),
   reproduced: v.boolean(),
   engine: v.string(),
 });

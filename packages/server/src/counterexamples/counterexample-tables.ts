@@ -13,6 +13,7 @@ interface CounterexampleTable {
   readonly system: string | null;
   /** 1 if the latest replay still contradicts the handbook. */
   readonly reproduced: number;
+  /** The replay's message. The column keeps the name that existing databases and backups have. */
   readonly says: string;
   readonly trace_hash: string;
   readonly engine_version: string;

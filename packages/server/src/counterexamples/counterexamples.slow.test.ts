@@ -27,32 +27,32 @@ describe("replaying a submitted run", () => {
   const replay = (run: SubmittedRun): ReplayedRun => replayRun(run, engine);
 
   it("finds no contradiction if the property holds", () => {
-    const { contradicts, says, traceHash } = replay({ claim: universal.id, side: "claim", values: {}, seed: 3 });
+    const { contradicts, message, traceHash } = replay({ claim: universal.id, side: "claim", values: {}, seed: 3 });
     expect(contradicts).toBe(false);
-    expect(says).toContain("is not violated");
+    expect(message).toContain("is not violated");
     expect(traceHash).toMatch(/^[0-9a-f]{16}$/);
   });
 
   it("finds no contradiction if the run disables the mechanism", () => {
     const values = universal.control.parameters as Record<string, string | number | boolean>;
-    const { contradicts, says } = replay({ claim: universal.id, side: "claim", values, seed: 3 });
+    const { contradicts, message } = replay({ claim: universal.id, side: "claim", values, seed: 3 });
     expect(contradicts).toBe(false);
-    expect(says).toContain("so it doesn't contradict the claim");
+    expect(message).toContain("so it doesn't contradict the claim");
   });
 
   it("finds no contradiction outside the claim's conditions, even if the property is violated", () => {
     const everythingLost = replay({ claim: "gossip-converges", side: "claim", values: { loss: 100 }, seed: 1 });
     expect(everythingLost).toMatchObject({ contradicts: false });
-    expect(everythingLost.says).toContain("“message loss” at 20%, and this run has 100%");
+    expect(everythingLost.message).toContain("“message loss” at 20%, and this run has 100%");
     const twoDays = { partitionMinutes: 2_880, devices: 100 };
     const tooLong = replay({ claim: "half-a-lifetime-of-grace", side: "claim", values: twoDays, seed: 1 });
     expect(tooLong).toMatchObject({ contradicts: false });
-    expect(tooLong.says).toContain("at 28 min, and this run has 2880 min");
+    expect(tooLong.message).toContain("at 28 min, and this run has 2880 min");
   });
 
   it("accepts any value for parameters the claim leaves open", () => {
-    const { says } = replay({ claim: "abd-is-linearizable", side: "claim", values: { loss: 30 }, seed: 1 });
-    expect(says).toContain('and loss 30 instead of 1, "linearizable" is not violated');
+    const { message } = replay({ claim: "abd-is-linearizable", side: "claim", values: { loss: 30 }, seed: 1 });
+    expect(message).toContain('and loss 30 instead of 1, "linearizable" is not violated');
   });
 
   it("never contradicts an existence claim or a claim about a mean", () => {
@@ -65,7 +65,7 @@ describe("replaying a submitted run", () => {
     const run = { claim: universal.id, side: "claim", values: {}, seed: 1 } as const;
     expect(() => replay({ ...run, claim: "none" })).toThrow('Unknown claim "none".');
     expect(() => replay({ ...run, values: { none: 1 } })).toThrow(/Unknown parameter "none"/);
-    const counterexample = { format: "fieldbook counterexample 1", system: "none" } as const;
+    const counterexample = { format: "fieldbook counterexample 2", system: "none" } as const;
     expect(() => replay({ counterexample })).toThrow(/none/);
     expect(() => replay({ counterexample: { ...counterexample, system: "raft" } })).toThrow(/"property"/);
   });
@@ -95,8 +95,8 @@ class FakeReplayer implements RunReplayer {
 
   async replay(): Promise<ReplayedRun> {
     const details = { claim: "never-stale", system: null, traceHash: "0".repeat(16) };
-    const says = "In the run with seed 17 a read returns 1 after 2 was written.";
-    return { ...details, contradicts: this.contradicts, says, engine: { version: "1", digest: this.engine } };
+    const message = "In the run with seed 17 a read returns 1 after 2 was written.";
+    return { ...details, contradicts: this.contradicts, message, engine: { version: "1", digest: this.engine } };
   }
 }
 

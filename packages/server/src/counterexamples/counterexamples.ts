@@ -47,7 +47,7 @@ export class Counterexamples {
     try {
       const replayed = await this.#replayer.replay(parsed.output);
       if (replayed.contradicts) return replayed;
-      throw new ThreadError("invalid", `The replayed run doesn't contradict anything. ${replayed.says}`, "run");
+      throw new ThreadError("invalid", `The replayed run doesn't contradict anything. ${replayed.message}`, "run");
     } catch (error) {
       if (error instanceof InvalidRunError) throw new ThreadError("invalid", error.message, "run");
       if (error instanceof ReplayerBusyError) throw new ThreadError("busy", error.message);
@@ -64,10 +64,10 @@ export class Counterexamples {
       .execute();
   }
 
-  #toColumns({ contradicts, says, traceHash, engine }: ReplayedRun) {
+  #toColumns({ contradicts, message, traceHash, engine }: ReplayedRun) {
     return {
       reproduced: contradicts ? 1 : 0,
-      says,
+      says: message,
       trace_hash: traceHash,
       engine_version: engine.version,
       engine: engine.digest,
@@ -90,7 +90,7 @@ export class Counterexamples {
     const rows = await this.#db
       .selectFrom("counterexample")
       .innerJoin("thread", "thread.id", "counterexample.thread_id")
-      .select(["claim", "system", "thread_id", "thread.created_at", "says", "reproduced", "engine"])
+      .select(["claim", "system", "thread_id", "thread.created_at", "says as message", "reproduced", "engine"])
       .where((where) =>
         threadId === undefined ? where("thread.state", "=", "open") : where("thread_id", "=", threadId),
       )
@@ -102,7 +102,7 @@ export class Counterexamples {
       system: row.system,
       threadId: row.thread_id,
       since: row.created_at,
-      says: row.says,
+      message: row.message,
       reproduced: row.reproduced === 1,
       engine: row.engine,
     }));
@@ -141,8 +141,8 @@ export class Counterexamples {
     } catch (error) {
       if (!(error instanceof InvalidRunError)) throw error;
       // The claim, a parameter, or the system no longer exists.
-      const says = `It can no longer be replayed: ${error.message}`;
-      return { reproduced: 0, says, replayed_at: this.#store.now() };
+      const message = `It can no longer be replayed: ${error.message}`;
+      return { reproduced: 0, says: message, replayed_at: this.#store.now() };
     }
   }
 }

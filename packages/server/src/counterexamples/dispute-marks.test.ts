@@ -65,7 +65,7 @@ describe("a claim on its page", () => {
       system: null,
       threadId: "t",
       since: 0,
-      says: "<b>",
+      message: "<b>",
       reproduced: false,
       engine: "",
     };
@@ -84,7 +84,7 @@ describe("a claim on its page", () => {
       system: null,
       threadId: "t",
       since: 0,
-      says: "No.",
+      message: "No.",
       reproduced: true,
       engine: "",
     };

@@ -8,8 +8,8 @@ import type { Counterexamples } from "./counterexamples.ts";
 const cacheTtlMs = 1_000;
 
 /** Must match the markup rendered by the client script, which replaces these notes. */
-const renderNote = ({ threadId, says, reproduced }: Dispute): string =>
-  markup`<p class="claim-disputed" data-thread-ui><strong>Disputed</strong> until it’s resolved. See <a href="/threads/${threadId}/">the counterexample</a>. ${reproduced ? says : `It can no longer be reproduced. ${says}`}</p>`
+const renderNote = ({ threadId, message, reproduced }: Dispute): string =>
+  markup`<p class="claim-disputed" data-thread-ui><strong>Disputed</strong> until it’s resolved. See <a href="/threads/${threadId}/">the counterexample</a>. ${reproduced ? message : `It can no longer be reproduced. ${message}`}</p>`
     .text;
 
 /** Inserts a note into each disputed claim, just above its footer. */

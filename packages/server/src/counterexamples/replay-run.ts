@@ -42,26 +42,26 @@ function replayClaimRun(run: ClaimRun, engine: EngineIdentity): ReplayedRun {
   const metadata = { claim: claim.id, system: null, traceHash: result.traceHash, engine };
   const { expect } = side;
   if (expect.kind !== "holds") {
-    const says =
+    const message =
       expect.kind === "violated"
         ? `The claim says that "${expect.property}" is violated in some of ${count(expect.seeds)} runs, so a run in which it holds doesn't contradict it.`
         : `The claim is about a mean over ${count(expect.seeds)} runs, so one run doesn't contradict it. Report your measurement as a field report or a correction.`;
-    return { ...metadata, contradicts: false, says };
+    return { ...metadata, contradicts: false, message };
   }
   const outOfScope = departure(
     claim.experiment.parameters,
     { values: defaults, whatever: side.whatever ?? [] },
     values,
   );
-  if (outOfScope !== undefined) return { ...metadata, contradicts: false, says: outOfScope };
+  if (outOfScope !== undefined) return { ...metadata, contradicts: false, message: outOfScope };
   const verdict = result.verdicts[expect.property]!;
   const changed = Object.keys(defaults).filter((name) => values[name] !== defaults[name]);
   const overrides = changed.map(
     (name) => `${name} ${writeValue(values[name]!)} instead of ${writeValue(defaults[name]!)}`,
   );
   const runPrefix = `In the run with seed ${run.seed}${overrides.length === 0 ? "" : ` and ${overrides.join(", ")}`}`;
-  const says = `${runPrefix}, "${expect.property}" is ${verdict.verdict === "holds" ? "not violated" : verdict.verdict}: ${verdict.says}`;
-  return { ...metadata, contradicts: verdict.verdict === "violated", says };
+  const message = `${runPrefix}, "${expect.property}" is ${verdict.verdict === "holds" ? "not violated" : verdict.verdict}: ${verdict.message}`;
+  return { ...metadata, contradicts: verdict.verdict === "violated", message };
 }
 
 const parseSubmittedValues = (claim: Claim, submitted: ClaimRun["values"]): AnyValues => {
@@ -86,14 +86,14 @@ function replaySystemRun({ counterexample: submitted }: SystemRun, engine: Engin
       replayed: replayCounterexample(found, readCounterexample(JSON.stringify(submitted)), engine.digest),
     };
   });
-  const { result, says } = replayed;
+  const { result, message } = replayed;
   const metadata = { claim: null, system: system.id, traceHash: result.run.traceHash, engine };
   const { mutant } = result.plan;
   if (mutant !== undefined) {
     const reason = `It uses the mutant "${mutant}", which is known to fail.`;
-    return { ...metadata, contradicts: false, says: reason };
+    return { ...metadata, contradicts: false, message: reason };
   }
-  return { ...metadata, contradicts: result.verdict === "violated", says };
+  return { ...metadata, contradicts: result.verdict === "violated", message };
 }
 
 /** Treats every error as invalid input, because the user wrote the test case. */

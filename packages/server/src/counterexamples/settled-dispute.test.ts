@@ -40,7 +40,7 @@ describeEachStore(({ open }) => {
     for (const part of [...expectedParts, "The dispute is resolved."]) expect(settled).toContain(part);
     expect(JSON.parse(await read(`/api/v1/threads/${thread}`))).toMatchObject({
       thread: { run },
-      counterexample: { claim: run.claim, says: "It is violated.", reproduced: true },
+      counterexample: { claim: run.claim, message: "It is violated.", reproduced: true },
     });
     expect(JSON.parse(await read("/api/v1/disputes"))).toEqual({ disputes: [] });
   });

@@ -25,7 +25,11 @@ export const claimRunSchema = v.strictObject({
 /** A run of a lab system, in the format written by the lab and `fieldbook shrink`. */
 export const systemRunSchema = v.strictObject({
   counterexample: v.looseObject({
-    format: v.literal("fieldbook counterexample 1", 'expected the format "fieldbook counterexample 1"'),
+    // Stored threads have runs in the first format, which `readCounterexample` converts.
+    format: v.picklist(
+      ["fieldbook counterexample 1", "fieldbook counterexample 2"],
+      'expected the format "fieldbook counterexample 2"',
+    ),
     system: v.pipe(v.string("expected a system ID"), v.maxLength(200)),
   }),
 });
@@ -44,7 +48,7 @@ export interface ReplayedRun {
   /** Whether it contradicts the handbook. */
   readonly contradicts: boolean;
   /** One or two sentences on what happened, or why it's not a contradiction. */
-  readonly says: string;
+  readonly message: string;
   /** The contradicted claim. Null if the run is about a lab system. */
   readonly claim: string | null;
   readonly system: string | null;

@@ -40,9 +40,9 @@ export const formatExpirationTitle = ({ service, finding }: Expiration): string 
  * date.
  */
 export function describeExpiration({ finding, until, hasExpired }: Expiration): string {
-  const { item, says } = finding;
+  const { item, message } = finding;
   if (item.shownBy === "expiry") return "";
-  return hasExpired ? formatReason(finding) : `Valid until ${formatDate(until)}: ${says}.`;
+  return hasExpired ? formatReason(finding) : `Valid until ${formatDate(until)}: ${message}.`;
 }
 
 /** Returns the day an item first counted as `endsSoon`, which gives its feed entry a stable date. */

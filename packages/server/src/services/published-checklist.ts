@@ -17,8 +17,8 @@ export interface PublishedChecklist {
 const chapterRef = v.object({ id: v.string(), title: v.string() });
 const schema = v.object({
   list: v.string(),
-  checks: v.array(v.object({ id: v.string(), says: v.string(), evidence: v.string(), chapter: chapterRef })),
-  claims: v.array(v.object({ id: v.string(), says: v.string(), chapter: v.optional(v.string()) })),
+  checks: v.array(v.object({ id: v.string(), description: v.string(), evidence: v.string(), chapter: chapterRef })),
+  claims: v.array(v.object({ id: v.string(), description: v.string(), chapter: v.optional(v.string()) })),
 });
 
 /**

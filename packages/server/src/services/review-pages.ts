@@ -74,7 +74,7 @@ function renderItemField(finding: ItemResult, now: number, submitted: SubmittedV
   const formError = line === undefined ? undefined : validateItem(line, now);
   const getFieldName = (name: string): string => `${name}.${item.id}`;
   return markup`<li><fieldset${formError !== undefined && markup` aria-describedby="wrong-${item.id}"`}>
-    <legend>${item.says}</legend>
+    <legend>${item.description}</legend>
     <p class="threads-muted">${result}: ${formatReason(finding)} Evidence: ${item.evidence}${
       item.shownBy !== undefined && " A problem found in your files overrides a review."
     }</p>

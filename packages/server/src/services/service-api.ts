@@ -78,7 +78,7 @@ const statusRoutes = (services: Services): readonly Route[] => [
         const results = findings.map((finding) => ({
           item: finding.item.id,
           result: finding.result,
-          found: finding.says,
+          found: finding.message,
           until: finding.until === undefined ? null : formatDate(finding.until),
           endsSoon: endsSoon.includes(finding),
         }));

@@ -130,9 +130,9 @@ export class ServiceDirectory {
     const evaluated = checkServices(declaration, { ...evidence, records: [...evidence.records, ...reviews] }, now);
     const services = evaluated.map((service) => ({
       ...service,
-      findings: service.findings.map(({ says, place: location, ...finding }) => ({
+      findings: service.findings.map(({ message, place: location, ...finding }) => ({
         ...finding,
-        says: relativizePaths(says, this.#dir),
+        message: relativizePaths(message, this.#dir),
         place: location === undefined ? undefined : { ...location, path: relativizePaths(location.path, this.#dir) },
       })),
     }));

@@ -170,7 +170,7 @@ function renderChecklistItem(finding: ItemResult, chapterByClaim: ReadonlyMap<st
   const { item, result, place: location, link } = finding;
   const chapterId = item.claim === undefined ? undefined : chapterByClaim.get(item.claim.id);
   return markup`<li id="${item.id}">
-    <h2>${item.says} ${renderResultTag(finding)}</h2>
+    <h2>${item.description} ${renderResultTag(finding)}</h2>
     <p>${formatReason(finding)}${renderEvidenceLink(link)}${
       location !== undefined && markup` <span class="threads-muted">${location.path}:${location.line}</span>`
     }</p>
@@ -182,7 +182,7 @@ function renderChecklistItem(finding: ItemResult, chapterByClaim: ReadonlyMap<st
       ${result === "unknown" && markup`<dt>To settle it</dt><dd>${describeSettlement(finding)}</dd>`}
       ${
         item.claim !== undefined &&
-        markup`<dt>Why</dt><dd>${item.claim.says}${
+        markup`<dt>Why</dt><dd>${item.claim.description}${
           chapterId !== undefined && markup` <a href="/${chapterId}/#claim-${item.claim.id}">Run it</a>`
         }</dd>`
       }
@@ -233,7 +233,8 @@ function renderExecutiveView({ summary, snapshot, chapterByClaim }: ServicePage)
     ${
       accepted.length > 0 &&
       markup`<h2>Accepted for now</h2><ul>${accepted.map(
-        (finding) => markup`<li>${finding.item.says} <span class="threads-muted">${formatReason(finding)}</span></li>`,
+        (finding) =>
+          markup`<li>${finding.item.description} <span class="threads-muted">${formatReason(finding)}</span></li>`,
       )}</ul>`
     }`;
 }
@@ -242,11 +243,11 @@ function renderRiskSection(finding: ItemResult, chapterByClaim: ReadonlyMap<stri
   const { item, link } = finding;
   const chapterId = item.claim === undefined ? undefined : chapterByClaim.get(item.claim.id);
   return markup`<li>
-    <h2>${item.says} ${renderResultTag(finding)}</h2>
+    <h2>${item.description} ${renderResultTag(finding)}</h2>
     <p>${formatReason(finding)}${renderEvidenceLink(link)}</p>
     ${
       item.claim !== undefined &&
-      markup`<p class="threads-muted">${item.claim.says}${
+      markup`<p class="threads-muted">${item.claim.description}${
         chapterId !== undefined && markup` <a href="/${chapterId}/?lens=executive#claim-${item.claim.id}">See it</a>`
       }</p>`
     }

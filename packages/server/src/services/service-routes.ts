@@ -133,7 +133,9 @@ function reviewRoutes(pages: Hono, options: PageOptions, services: Services): vo
       const review = reviews.find(({ id }) => id === context.req.param("id"));
       if (review === undefined) throw new ThreadError("not-found", "Review not found.");
       const { services: all } = await services.read();
-      const titles = new Map(all.flatMap(({ findings }) => findings.map(({ item }) => [item.id, item.says] as const)));
+      const titles = new Map(
+        all.flatMap(({ findings }) => findings.map(({ item }) => [item.id, item.description] as const)),
+      );
       return show(`Review of ${review.service}`, renderSignedReviewPage(review, titles));
     }),
   );

@@ -48,14 +48,14 @@ export function formatCounts(summary: ServiceSummary): string {
 }
 
 /** Returns the next step. An organization's custom items may not define one. */
-export function describeNextStep({ item, result, says, until }: ItemResult): string {
-  if (item.shownBy === "expiry" && until !== undefined) return `Renew it: ${says}.`;
-  const step = item.do ?? item.says;
+export function describeNextStep({ item, result, message, until }: ItemResult): string {
+  if (item.shownBy === "expiry" && until !== undefined) return `Renew it: ${message}.`;
+  const step = item.do ?? item.description;
   return result === "waived" ? `Renew the waiver, or do it now: ${step}` : step;
 }
 
 /** Formats a finding's reason as a sentence. */
-export const formatReason = ({ says }: ItemResult): string => `${capitalize(says)}.`;
+export const formatReason = ({ message }: ItemResult): string => `${capitalize(message)}.`;
 
 const lossDescriptions: Readonly<Record<Loss, string>> = {
   data: "it could permanently lose data, money, or customer trust",

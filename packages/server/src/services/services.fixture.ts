@@ -3,7 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const chapter = { id: "operate/ducks", title: "Ducks" };
-const check = (name: string, says: string) => ({ id: `operate/ducks#${name}`, says, evidence: "the log.", chapter });
+const check = (name: string, description: string) => ({
+  id: `operate/ducks#${name}`,
+  description,
+  evidence: "the log.",
+  chapter,
+});
 
 /** The format the site build writes. */
 const published = {
@@ -17,7 +22,7 @@ const published = {
     check("backup-restored", "A backup was restored."),
     check("release-undone", "A release was undone."),
   ],
-  claims: [{ id: "some-claim", says: "It breaks without it.", chapter: "operate/ducks" }],
+  claims: [{ id: "some-claim", description: "It breaks without it.", chapter: "operate/ducks" }],
 };
 
 /** Writable directories for a built site and for services. */

@@ -1,17 +1,8 @@
 import { defineProperty } from "@fieldbook/engine";
-import type { PropertyInput } from "@fieldbook/engine";
-import { resolveAliases } from "@fieldbook/kernel/internal";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import { UserError } from "@fieldbook/kernel";
-import type { TestSettings, Workload } from "./workload.ts";
+import type { Workload } from "./workload.ts";
 import { withSchemaCheck } from "./workloads/responses.ts";
-
-interface WorkloadInput extends Omit<Workload, "says" | "properties"> {
-  /** One line for the help text. Required. */
-  readonly description?: string;
-  /** The older name for `description`. */
-  readonly says?: string;
-  properties(settings: TestSettings): readonly PropertyInput<unknown>[];
-}
 
 /** Tracks the results of `defineWorkload`, so they can be told apart from a file's other exports. */
 const defined = new WeakSet<object>();
@@ -31,24 +22,23 @@ export const isWorkload = (item: unknown): item is Workload =>
  *   properties: () => [],
  * });
  *
- * @throws UserError if a required field is missing.
+ * @throws UserError if a required field is missing, or has an old name.
  */
-export function defineWorkload(input: WorkloadInput): Workload {
-  const definition = resolveAliases(input, { description: "says" }) as Workload;
-  const problem = findDefinitionError(definition);
+export function defineWorkload(definition: Workload): Workload {
+  const problem = findRenamedField(definition, { says: "description" }) ?? findDefinitionError(definition);
   if (problem !== undefined) throw new UserError(`The workload ${JSON.stringify(definition.name)} ${problem}.`);
   const workload: Workload = {
     ...definition,
-    properties: (settings) => withSchemaCheck(settings, input.properties(settings).map(defineProperty)),
+    properties: (settings) => withSchemaCheck(settings, definition.properties(settings).map(defineProperty)),
   };
   defined.add(workload);
   return workload;
 }
 
 /** Workload files aren't always type-checked. */
-function findDefinitionError({ name, says, ...parts }: Partial<Workload>): string | undefined {
+function findDefinitionError({ name, description, ...parts }: Partial<Workload>): string | undefined {
   if (!/^[a-z][a-z0-9-]*$/.test(name ?? "")) return "needs a lowercase `name`, such as “seats”";
-  if (typeof says !== "string" || says === "") return "needs a one-line `description`";
+  if (typeof description !== "string" || description === "") return "needs a one-line `description`";
   const missing = (["call", "complete", "properties"] as const).find((part) => typeof parts[part] !== "function");
   return missing === undefined ? undefined : `needs \`${missing}\`, a function`;
 }

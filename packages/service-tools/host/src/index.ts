@@ -6,7 +6,7 @@
  *
  * const workload = workloads.find(({ name }) => name === "broadcast")!;
  * const report = await runTest({ workload, config, runs: 20 }); // `config` is a TestConfig, which names the program
- * if (report.verdict === "failed") console.log(report.says);
+ * if (report.verdict === "failed") console.log(report.message);
  */
 export { findVirtualTimeBlocker } from "@fieldbook/processes";
 export { isWorkload } from "./define-workload.ts";

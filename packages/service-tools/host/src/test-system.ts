@@ -51,7 +51,7 @@ export function testSystem<State extends object>(workload: Workload, node: Teste
   return defineSystem<State, AnyBody, AnyBody, undefined>({
     id: workload.name,
     title: workload.name,
-    says: workload.says,
+    description: workload.description,
     leavesOut: "Clients are never partitioned from their node.",
     source: "Maelstrom, doc/workloads.md",
     node,
@@ -96,7 +96,7 @@ export function testSystem<State extends object>(workload: Workload, node: Teste
     },
     latency: { calm: Math.round(meanOf(latency.nodes)), drawn: latency.nodes, clients: latency.clients },
     fifo: plan.ordered ?? false,
-    chaos: clientsStart + duration,
+    faultDuration: clientsStart + duration,
     survives: plan.survives ?? [],
     // Bounding delays stops the shrinker from dropping messages, which would be a fault the test didn't ask for.
     limits: { delay: milliseconds(60_000) },

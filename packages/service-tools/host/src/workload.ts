@@ -47,7 +47,7 @@ export interface Workload {
   /** The value for `--workload`, such as "broadcast". */
   readonly name: string;
   /** A one-line description for the help text. */
-  readonly says: string;
+  readonly description: string;
   /** How long a client waits for a response. Default: 5 s. */
   timeout?(settings: TestSettings): Microseconds;
   /** A message that every node must respond to before clients start. */

@@ -68,7 +68,7 @@ test("shrinks a long history and has no verdict above the size limit", () => {
   const long = Array.from({ length: 1_001 }, (_, index) => `0 write ${index} ${index}..${index}`);
   expect(checkCausalMemory(parseHistory(long.join("\n")))).toEqual({
     verdict: "unknown",
-    says: "Causal memory can only be checked for up to 1,000 operations.",
+    message: "Causal memory can only be checked for up to 1,000 operations.",
   });
 });
 

@@ -10,7 +10,7 @@ export type CausalMemoryVerdict =
   /** For each process, an order of its own operations and all writes that explains its reads, as history indexes. */
   | { readonly verdict: "holds"; readonly orders: ReadonlyMap<number, readonly number[]> }
   | { readonly verdict: "violated"; readonly contradiction: Contradiction }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 export interface CausalMemoryOptions extends CausalOptions {
   /** Whether to shrink a contradiction to as few operations as possible. Default: true. */
@@ -41,13 +41,13 @@ export function checkCausalMemory(history: History, options: CausalMemoryOptions
   if (causalVerdict.verdict === "unknown") return causalVerdict;
   const orders = findProcessOrders(history, options);
   if (orders === undefined) {
-    const says = "Causal memory can only be checked for up to 1,000 operations.";
-    return { verdict: "unknown", says };
+    const message = "Causal memory can only be checked for up to 1,000 operations.";
+    return { verdict: "unknown", message };
   }
   if (typeof orders !== "number") return { verdict: "holds", orders };
-  const says = `No causal order explains all of process ${orders}'s reads.`;
+  const message = `No causal order explains all of process ${orders}'s reads.`;
   const operations = (options.reduce ?? true) ? reduce(history, options) : [...history.keys()];
-  return { verdict: "violated", contradiction: { operations, says } };
+  return { verdict: "violated", contradiction: { operations, says: message } };
 }
 
 /** Returns the orders, the first process that has none, or undefined if there are too many operations. */

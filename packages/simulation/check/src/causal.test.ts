@@ -94,7 +94,7 @@ test("reading a value that was written twice makes the verdict unknown", () => {
 test("a compare-and-set makes the verdict unknown", () => {
   expect(checkCausal(parseHistory("0 cas 1 2 1..2"))).toEqual({
     verdict: "unknown",
-    says: "Causal consistency can only be checked for reads and writes; operation 0 is a cas.",
+    message: "Causal consistency can only be checked for reads and writes; operation 0 is a cas.",
   });
 });
 

@@ -13,7 +13,7 @@ export type CausalVerdict =
   | { readonly verdict: "holds" }
   | { readonly verdict: "violated"; readonly pattern: CausalPattern; readonly contradiction: Contradiction }
   /** A value's source is ambiguous, or an operation is neither a read nor a write. */
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 export interface CausalOptions {
   /** Every register's initial value. Default: null. */
@@ -46,7 +46,7 @@ export function checkCausal(history: History, { initial = null }: CausalOptions 
   );
   if (unsupported !== -1) {
     const message = `Causal consistency can only be checked for reads and writes; operation ${unsupported} is a ${history[unsupported]!.f}.`;
-    return { verdict: "unknown", says: message };
+    return { verdict: "unknown", message };
   }
   const reads = new ReadsFrom(history, initial);
   const { thinAir } = reads;
@@ -65,8 +65,8 @@ export function checkCausal(history: History, { initial = null }: CausalOptions 
 
 function passIfUnambiguous(history: History, { ambiguous }: ReadsFrom): CausalVerdict {
   if (ambiguous === undefined) return { verdict: "holds" };
-  const says = `${describeOperation(history[ambiguous]!)} is ambiguous, because more than one write has that value.`;
-  return { verdict: "unknown", says: capitalize(says) };
+  const message = `${describeOperation(history[ambiguous]!)} is ambiguous, because more than one write has that value.`;
+  return { verdict: "unknown", message: capitalize(message) };
 }
 
 function findStaleRead(history: History, reads: ReadsFrom, order: CausalOrder): CausalVerdict | undefined {
@@ -88,9 +88,9 @@ function findStaleRead(history: History, reads: ReadsFrom, order: CausalOrder): 
   return undefined;
 }
 
-function createViolation(pattern: CausalPattern, operations: readonly number[], says: string): CausalVerdict {
+function createViolation(pattern: CausalPattern, operations: readonly number[], message: string): CausalVerdict {
   const ascending = [...new Set(operations)].sort((a, b) => a - b);
-  return { verdict: "violated", pattern, contradiction: { operations: ascending, says: capitalize(says) } };
+  return { verdict: "violated", pattern, contradiction: { operations: ascending, says: capitalize(message) } };
 }
 
 function describeOperation(operation: Operation): string {

@@ -8,7 +8,7 @@ import { checkSequential } from "./sequential.ts";
 import { parseHistory } from "./testing/parse-history.ts";
 
 /** A star marks each line that's part of the contradiction. The other lines are noise. */
-function expectContradiction(model: ModelName, diagram: string, says: string, check = checkLinearizable): void {
+function expectContradiction(model: ModelName, diagram: string, message: string, check = checkLinearizable): void {
   const lines = diagram.split("\n").filter((line) => line.trim() !== "");
   const marked = lines.filter((line) => line.includes("*")).map((line) => line.replace("*", " "));
   const history = parseHistory(lines.map((line) => line.replace("*", " ")).join("\n"));
@@ -16,7 +16,7 @@ function expectContradiction(model: ModelName, diagram: string, says: string, ch
   if (verdict.verdict !== "violated") throw new Error(`The verdict is ${verdict.verdict}.`);
   const core = verdict.contradiction.operations.map((index) => history[index]);
   expect(core).toEqual(parseHistory(marked.join("\n")));
-  expect(verdict.contradiction.says).toBe(says);
+  expect(verdict.contradiction.says).toBe(message);
 }
 
 test("a read of an overwritten value", () => {

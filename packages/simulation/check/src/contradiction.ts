@@ -33,7 +33,7 @@ export function findContradiction<State>(failure: Failure<State>, reduce: boolea
     core = new Core(history, indexes, model, ordering);
     operations = core.find() ?? prefix;
   }
-  const { says, mentioned } = explainCore({
+  const { message, mentioned } = explainCore({
     history: core.history,
     recorded: history,
     core: operations,
@@ -42,7 +42,7 @@ export function findContradiction<State>(failure: Failure<State>, reduce: boolea
     ordering,
     evidence: model.evidence,
   });
-  return { operations: [...new Set([...operations, ...mentioned])].sort((a, b) => a - b), says };
+  return { operations: [...new Set([...operations, ...mentioned])].sort((a, b) => a - b), says: message };
 }
 
 const markOpen = (operation: Operation): Operation =>

@@ -41,7 +41,7 @@ test("the verdict is unknown without late reads, or with late writes", () => {
   const history = parseHistory(writes);
   expect(checkConvergence(history, { after: 10 })).toEqual({
     verdict: "unknown",
-    says: "No read succeeded after position 10.",
+    message: "No read succeeded after position 10.",
   });
   expect(checkConvergence(history, { after: 1 })).toMatchObject({ verdict: "unknown" });
   expect(checkConvergence(parseHistory("0 cas 1 2 1..2"), { after: 0 })).toMatchObject({ verdict: "unknown" });

@@ -7,7 +7,7 @@ import { assertHistory } from "./well-formed.ts";
 export type ConvergenceVerdict =
   | { readonly verdict: "holds"; /** The value that each key converged to. */ readonly values: readonly Value[] }
   | { readonly verdict: "violated"; readonly contradiction: Contradiction }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 export interface ConvergenceOptions {
   /**
@@ -38,7 +38,7 @@ export function checkConvergence(history: History, { after, initial = null }: Co
   if (unsupported !== -1) {
     return {
       verdict: "unknown",
-      says: `Operation ${unsupported} is "${history[unsupported]!.f}", neither a read nor a write.`,
+      message: `Operation ${unsupported} is "${history[unsupported]!.f}", neither a read nor a write.`,
     };
   }
   const firstReads = new Map<ValueKey, number>();
@@ -46,8 +46,8 @@ export function checkConvergence(history: History, { after, initial = null }: Co
     const operation = history[index]!;
     if (operation.called < after || operation.outcome === "fail") continue;
     if (!isRead(operation)) {
-      const says = `Operation ${index}, a ${operation.f}, was called after position ${after}, when writes should have stopped.`;
-      return { verdict: "unknown", says };
+      const message = `Operation ${index}, a ${operation.f}, was called after position ${after}, when writes should have stopped.`;
+      return { verdict: "unknown", message };
     }
     if (operation.outcome !== "ok" || operation.output === undefined) continue;
     const key = operation.key === undefined ? null : valueKey(operation.key);
@@ -59,7 +59,7 @@ export function checkConvergence(history: History, { after, initial = null }: Co
       return reportDisagreement(history, first, index);
     }
   }
-  if (firstReads.size === 0) return { verdict: "unknown", says: `No read succeeded after position ${after}.` };
+  if (firstReads.size === 0) return { verdict: "unknown", message: `No read succeeded after position ${after}.` };
   return { verdict: "holds", values: [...firstReads.values()].map((index) => history[index]!.output ?? null) };
 }
 
@@ -79,13 +79,13 @@ function wasWritten(history: History, read: Operation, initial: Value): boolean 
 }
 
 function reportThinAirRead(history: History, read: number): ConvergenceVerdict {
-  const says = `The ${describeOperation(history[read]!)} has no source: nothing wrote that value.`;
-  return { verdict: "violated", contradiction: { operations: [read], says } };
+  const message = `The ${describeOperation(history[read]!)} has no source: nothing wrote that value.`;
+  return { verdict: "violated", contradiction: { operations: [read], says: message } };
 }
 
 function reportDisagreement(history: History, first: number, second: number): ConvergenceVerdict {
-  const says = `Long after the last write, the ${describeOperation(history[first]!)} and the ${describeOperation(history[second]!)} disagree.`;
-  return { verdict: "violated", contradiction: { operations: [first, second], says } };
+  const message = `Long after the last write, the ${describeOperation(history[first]!)} and the ${describeOperation(history[second]!)} disagree.`;
+  return { verdict: "violated", contradiction: { operations: [first, second], says: message } };
 }
 
 function describeOperation({ f, key, output, process }: Operation): string {

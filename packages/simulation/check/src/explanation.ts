@@ -23,15 +23,15 @@ export interface CoreContext {
 
 /** A sentence, and the operations outside the core that it mentions. */
 export interface Explanation {
-  readonly says: string;
+  readonly message: string;
   readonly mentioned: readonly number[];
   /** True if the sentence already includes the key. */
   readonly hasKey?: true;
 }
 
 /** Replaces "process 3" in a sentence with that process's name, if it has one. */
-export const nameProcesses = (says: string, getName: (process: number) => string | undefined): string =>
-  says.replaceAll(/\bprocess (\d+)/gi, (match, process: string) => getName(Number(process)) ?? match);
+export const nameProcesses = (message: string, getName: (process: number) => string | undefined): string =>
+  message.replaceAll(/\bprocess (\d+)/gi, (match, process: string) => getName(Number(process)) ?? match);
 
 const maxListed = 12;
 
@@ -42,11 +42,11 @@ const maxListed = 12;
 export function explainCore(context: CoreContext): Explanation {
   const { evidence, history, core } = context;
   const found = evidence === undefined ? undefined : new PatternMatcher(context, evidence).explain();
-  const { says, mentioned, hasKey } = found ?? { says: explainNoOrder(context), mentioned: [] };
+  const { message, mentioned, hasKey } = found ?? { message: explainNoOrder(context), mentioned: [] };
   const key = history[core[0]!]?.key;
   if (hasKey !== true && key !== undefined && core.every((index) => context.inSamePartition(index, core[0]!)))
-    return { says: `On key ${showValue(key)}, ${says}`, mentioned };
-  return { says: capitalize(says), mentioned };
+    return { message: `On key ${showValue(key)}, ${message}`, mentioned };
+  return { message: capitalize(message), mentioned };
 }
 
 function explainNoOrder({ recorded, core, ordering }: CoreContext): string {
@@ -112,8 +112,8 @@ class PatternMatcher {
   /** Nothing could have written the observed value. */
   #explainThinAirRead(index: number, observed: Value): Explanation | undefined {
     if (this.#isInitial(observed) || this.#context.findCauses(index).length > 0) return undefined;
-    const says = `${this.#name(index)} has no source: no operation could have written ${showValue(observed)} before it.`;
-    return { says, mentioned: [] };
+    const message = `${this.#name(index)} has no source: no operation could have written ${showValue(observed)} before it.`;
+    return { message, mentioned: [] };
   }
 
   /** Another value was present between this value's last write and the start of the read. */
@@ -128,19 +128,19 @@ class PatternMatcher {
         return this.#explainInitialRead(index, observed, between);
       const start = this.#describeSequence(index, between);
       if (cause === undefined)
-        return { says: `${start}, and nothing had written ${showValue(observed)}.`, mentioned: [] };
+        return { message: `${start}, and nothing had written ${showValue(observed)}.`, mentioned: [] };
       const last = causes.reduce((a, b) => (this.#operation(a).returned < this.#operation(b).returned ? b : a));
       const interveningAction = this.#isPlainRead(index) ? this.#describeAction(between) : undefined;
       if (interveningAction !== undefined) {
         const since = `after the ${causes.length === 1 ? "" : "last "}${this.#describe(last)} by process ${this.#operation(last).process}`;
-        const says = `${this.#describeAction(index)!}, but that value was stale: ${interveningAction} ${since} had finished, and before this read began.`;
-        return { says, mentioned: [last] };
+        const message = `${this.#describeAction(index)!}, but that value was stale: ${interveningAction} ${since} had finished, and before this read began.`;
+        return { message, mentioned: [last] };
       }
       if (causes.length === 1) {
-        return { says: `${start}, and that operation ${this.#describeOrder(cause)}.`, mentioned: [cause] };
+        return { message: `${start}, and that operation ${this.#describeOrder(cause)}.`, mentioned: [cause] };
       }
       const writers = `even the last operation that could have written ${showValue(observed)}`;
-      return { says: `${start}, and ${writers}, ${this.#name(last)}, came before that one.`, mentioned: [last] };
+      return { message: `${start}, and ${writers}, ${this.#name(last)}, came before that one.`, mentioned: [last] };
     }
     return undefined;
   }
@@ -156,7 +156,7 @@ class PatternMatcher {
       this.#valueAfter(between) === undefined
         ? `${isSameProcess ? "it" : `process ${other.process}`} had already read ${showValue(this.#visibleValue(between)!)}`
         : `${isSameProcess ? "its" : `process ${other.process}'s`} ${this.#describe(between)} had been acknowledged`;
-    return { says: `process ${process} read ${valueText}${from}, although ${before}.`, mentioned: [], hasKey: true };
+    return { message: `process ${process} read ${valueText}${from}, although ${before}.`, mentioned: [], hasKey: true };
   }
 
   /** Two operations both observed and overwrote the same write. */
@@ -166,8 +166,8 @@ class PatternMatcher {
     for (const other of this.#observations) {
       if (other.index <= index || this.#sources.get(other.index) !== source) continue;
       if (!this.#replaces(other.index, observed)) continue;
-      const says = `${this.#name(index)} and ${this.#name(other.index)} both overwrote ${this.#describeSource(source)}.`;
-      return { says, mentioned: source === initialWrite ? [] : [source] };
+      const message = `${this.#name(index)} and ${this.#name(other.index)} both overwrote ${this.#describeSource(source)}.`;
+      return { message, mentioned: source === initialWrite ? [] : [source] };
     }
     return undefined;
   }
@@ -190,13 +190,13 @@ class PatternMatcher {
         !reads.includes(undefined) &&
         this.#precedes(source, other)
       ) {
-        const says = `${reads.join(", and later ")}, although ${this.#name(source)} finished before ${this.#name(other)} began.`;
-        return { says, mentioned: [source, other] };
+        const message = `${reads.join(", and later ")}, although ${this.#name(source)} finished before ${this.#name(other)} began.`;
+        return { message, mentioned: [source, other] };
       }
       const start = `${this.#describeSequence(index, earlier)}; the former can only have seen ${this.#describeSource(source)}`;
       const middle = other === earlier ? "" : `, the latter ${this.#describeSource(other)}`;
       const mentioned = [source, other].filter((write) => write !== initialWrite);
-      return { says: `${start}${middle}, and ${end}.`, mentioned };
+      return { message: `${start}${middle}, and ${end}.`, mentioned };
     }
     return undefined;
   }
@@ -222,16 +222,16 @@ class PatternMatcher {
       ) {
         const writer = `${showValue(this.#valueAfter(source)!)} was written only once, by process ${this.#operation(source).process}`;
         return {
-          says: `${firstAction}, then ${middleAction}, and then ${lastAction} again, although ${writer}.`,
+          message: `${firstAction}, then ${middleAction}, and then ${lastAction} again, although ${writer}.`,
           mentioned,
         };
       }
       if (first !== undefined) {
-        const says = `${this.#describeSequence(index, between)}, and that operation ${this.#describeOrder(first)}; the first and the last of the three can only have seen ${this.#describeSource(source)}.`;
-        return { says, mentioned };
+        const message = `${this.#describeSequence(index, between)}, and that operation ${this.#describeOrder(first)}; the first and the last of the three can only have seen ${this.#describeSource(source)}.`;
+        return { message, mentioned };
       }
       if (this.#sources.get(between) === source)
-        return { says: `${this.#describeSequence(index, between)}; ${both}.`, mentioned };
+        return { message: `${this.#describeSequence(index, between)}; ${both}.`, mentioned };
     }
     return undefined;
   }
@@ -247,12 +247,12 @@ class PatternMatcher {
         const { process, input } = this.#operation(missing);
         const before = `process ${process} had appended ${showValue(input)} before that read began`;
         return {
-          says: `${this.#describeAction(index)!}, although ${before}, and nothing in the result could have overwritten it.`,
+          message: `${this.#describeAction(index)!}, although ${before}, and nothing in the result could have overwritten it.`,
           mentioned: [],
         };
       }
-      const says = `${this.#describeSequence(index, missing)}, but its result contains neither that write nor one that could have overwritten it.`;
-      return { says, mentioned: [] };
+      const message = `${this.#describeSequence(index, missing)}, but its result contains neither that write nor one that could have overwritten it.`;
+      return { message, mentioned: [] };
     }
     return undefined;
   }
@@ -269,8 +269,8 @@ class PatternMatcher {
       const late = appends.find(({ append, at }) => at < early.at && this.#precedes(early.append, append));
       if (late === undefined) continue;
       const [before, after] = [early, late].map(({ append }) => this.#operation(append));
-      const says = `${this.#describeAction(index)!}, although process ${before!.process} had appended ${showValue(before!.input)} before process ${after!.process} appended ${showValue(after!.input)}.`;
-      return { says, mentioned: [] };
+      const message = `${this.#describeAction(index)!}, although process ${before!.process} had appended ${showValue(before!.input)} before process ${after!.process} appended ${showValue(after!.input)}.`;
+      return { message, mentioned: [] };
     }
     return undefined;
   }

@@ -35,7 +35,7 @@ export function findImpossibleRead<State>(
   const operations = findRead(history, indexes, evidence, writes, ordering);
   if (operations === undefined) return undefined;
   const core = new Core(history, indexes, model, ordering);
-  const { says, mentioned } = explainCore({
+  const { message, mentioned } = explainCore({
     history,
     recorded: history,
     core: operations,
@@ -44,7 +44,7 @@ export function findImpossibleRead<State>(
     ordering,
     evidence,
   });
-  return { operations: [...new Set([...operations, ...mentioned])].sort((a, b) => a - b), says };
+  return { operations: [...new Set([...operations, ...mentioned])].sort((a, b) => a - b), says: message };
 }
 
 /** Returns the read, preceded by the operation that shows a different value if the proof needs one. */

@@ -25,7 +25,7 @@ export type IsolationVerdict =
   /** An order of pieces that explains every result. */
   | { readonly verdict: "holds"; readonly order: readonly Piece[] }
   | { readonly verdict: "violated" }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 const maxSteps = 200_000;
 
@@ -51,7 +51,7 @@ export function checkIsolation(transactions: readonly Transaction[], level: Isol
   const order = search.run();
   if (order !== undefined) return { verdict: "holds", order };
   if (search.steps <= maxSteps) return { verdict: "violated" };
-  return { verdict: "unknown", says: "No order was found within 200,000 steps. Check fewer transactions." };
+  return { verdict: "unknown", message: "No order was found within 200,000 steps. Check fewer transactions." };
 }
 
 class PieceSearch {

@@ -43,8 +43,8 @@ function suggestUnorderedQueue<State>(
   const partition = getPartitionKey(model, history[operations[0]!]!);
   const samePartition = [...history.keys()].filter((index) => getPartitionKey(model, history[index]!) === partition);
   if (unorderedQueue.refute!(history, samePartition, "real-time") !== undefined) return undefined;
-  const says = "If this queue doesn't guarantee order, use the unordered-queue model.";
-  return { operations: [], says };
+  const message = "If this queue doesn't guarantee order, use the unordered-queue model.";
+  return { operations: [], says: message };
 }
 
 interface CauseContext {
@@ -66,33 +66,33 @@ function findCause({ history, operation, value, others, evidence }: CauseContext
   const failed = sources.find((other) => history[other]!.called <= operation.returned);
   if (failed !== undefined) {
     const { f, process } = history[failed]!;
-    const says =
+    const message =
       `The ${f} of ${showValue(value)} by process ${process} was recorded as failed, but its value was read later. ` +
       `A call that timed out may still take effect, so record it as "info", not as "fail".`;
-    return { operations: [failed], says };
+    return { operations: [failed], says: message };
   }
   const looksEqual = (other: Value): boolean => typeof other !== typeof value && String(other) === String(value);
   const lookalike = writes.find((other) => looksEqual(evidence.leaves(history[other]!)!));
   if (lookalike !== undefined || looksEqual(initial)) {
     const writtenValue = lookalike === undefined ? initial : evidence.leaves(history[lookalike]!)!;
-    const says = `${capitalize(describe(value))} was read, but ${describe(writtenValue)} was written. Record both with the same type.`;
-    return { operations: lookalike === undefined ? [] : [lookalike], says };
+    const message = `${capitalize(describe(value))} was read, but ${describe(writtenValue)} was written. Record both with the same type.`;
+    return { operations: lookalike === undefined ? [] : [lookalike], says: message };
   }
   // A string built by appends was never written as a whole.
   const isBuilt = others.some((other) => history[other]!.f === "append" && history[other]!.outcome !== "fail");
   if (isBuilt) return undefined;
   if (value === null) {
-    const says =
+    const message =
       "The history may use null for “unknown result,” as some Jepsen tests do. Here, null means there was no value, so omit unknown results.";
-    return operation.f === "read" || operation.f === "get" ? { operations: [], says } : undefined;
+    return operation.f === "read" || operation.f === "get" ? { operations: [], says: message } : undefined;
   }
   const isFirst = !writes.some(
     (other) => history[other]!.outcome === "ok" && history[other]!.returned < operation.called,
   );
   if (!isFirst) return undefined;
   const start = writes.length === 0 ? "The history has no writes" : "Nothing had been written by then";
-  const says = `${start}. If ${showValue(value)} existed before the history began, set it as the initial value.`;
-  return { operations: [], says };
+  const message = `${start}. If ${showValue(value)} existed before the history began, set it as the initial value.`;
+  return { operations: [], says: message };
 }
 
 const describe = (value: Value): string =>

@@ -49,17 +49,17 @@ describe("bounds", () => {
   test("reaching the limit makes the verdict unknown, deterministically", () => {
     const first = checkLinearizable(parseHistory(hard), models.kv, { maxSteps: 50 });
     expect(first).toMatchObject({ verdict: "unknown" });
-    if (first.verdict === "unknown") expect(first.says).toBe("No verdict within the limit of 50 steps.");
+    if (first.verdict === "unknown") expect(first.message).toBe("No verdict within the limit of 50 steps.");
     expect(checkLinearizable(parseHistory(hard), models.kv, { maxSteps: 50 })).toEqual(first);
   });
 
   test("reports the limit and the number of undecided keys", () => {
     const many = parseHistory(["x", "y", "z"].map((key, process) => `${process} ${key}: put 1 1..2`).join("\n"));
     expect(checkLinearizable(many, models.kv, { maxSteps: 1 })).toMatchObject({
-      says: "No verdict within the limit of 1 step, with 3 of 3 keys undecided.",
+      message: "No verdict within the limit of 1 step, with 3 of 3 keys undecided.",
     });
     expect(checkLinearizable(parseHistory(hard), models.kv, { maxSteps: 2_000 })).toMatchObject({
-      says: "No verdict within the limit of 2,000 steps.",
+      message: "No verdict within the limit of 2,000 steps.",
     });
   });
 
@@ -123,5 +123,5 @@ const getVerdict = (diagram: string): string => checkLinearizable(parseHistory(d
 test("stops at the time limit and reports its progress", () => {
   const history = parseHistory("0 write 1 1..2\n1 read -> 1 3..4");
   const verdict = checkLinearizable(history, models.register, { isOver: () => true });
-  expect(verdict).toMatchObject({ verdict: "unknown", says: "No verdict within the time limit, after 1 step." });
+  expect(verdict).toMatchObject({ verdict: "unknown", message: "No verdict within the time limit, after 1 step." });
 });

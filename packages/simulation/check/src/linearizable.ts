@@ -61,16 +61,16 @@ export function checkLinearizable<State>(
     const limitReached = options.isOver?.() ?? false;
     if (stepsLeft <= 0 || limitReached !== false) {
       const detail = partitions.length === 1 ? "" : `, with ${undecided.length} of ${partitions.length} keys undecided`;
-      const says =
+      const message =
         limitReached === false
           ? describeStepLimit(maxSteps, detail)
           : describeResourceLimit(limitReached, countSteps(), detail);
-      return { verdict: "unknown", says, steps: countSteps() };
+      return { verdict: "unknown", message, steps: countSteps() };
     }
     if (undecided.some(({ transitions }) => transitions.isFull)) {
       return {
         verdict: "unknown",
-        says: "No verdict: the search ran out of memory.",
+        message: "No verdict: the search ran out of memory.",
         steps: countSteps(),
       };
     }

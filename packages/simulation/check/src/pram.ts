@@ -7,7 +7,7 @@ export type PramVerdict =
   /** For each process, an order of its own operations and all writes, as history indexes. */
   | { readonly verdict: "holds"; readonly orders: ReadonlyMap<number, readonly number[]> }
   | { readonly verdict: "violated"; readonly contradiction: Contradiction }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 /**
  * Checks a history for PRAM consistency: every process sees each writer's writes in the order they were made. Each

@@ -57,12 +57,12 @@ function* generateLongHistory(operations: number): Generator<string> {
 test("finds a stale keyed read after many writes and reports the line of an error", async () => {
   expect(await checkRegisterStream(generateLongHistory(3_000), { keyed: true })).toEqual({
     verdict: "violated",
-    says: "process 9 read 4, which either hadn't been written or was overwritten before the read began.",
+    message: "process 9 read 4, which either hadn't been written or was overwritten before the read began.",
     operations: 3_001,
   });
   await expect(checkRegisterStream(["{:process 1, :type :invoke, :f :read}\n", "{:process"])).rejects.toThrow("Line 2");
   expect(await checkRegisterStream(generateLongHistory(3_000), { keyed: true, isOver: () => true })).toMatchObject({
     verdict: "unknown",
-    says: "The time limit was reached after 1 operation.",
+    message: "The time limit was reached after 1 operation.",
   });
 });

@@ -80,8 +80,8 @@ function searchAll<State>(
   const steps = quick.steps + search.steps;
   if (state === "paused") {
     const limitReached = steps < maxSteps && (isOver?.() ?? false);
-    const says = limitReached === false ? describeStepLimit(maxSteps) : describeResourceLimit(limitReached, steps);
-    return { verdict: "unknown", says, steps };
+    const message = limitReached === false ? describeStepLimit(maxSteps) : describeResourceLimit(limitReached, steps);
+    return { verdict: "unknown", message, steps };
   }
   if (state === "none") {
     const failure = { history, indexes, model, ordering: processOrder, reach: Infinity };

@@ -18,7 +18,7 @@ export type SessionVerdict =
   /** For each read, the writes that its replica had applied, in order. */
   | { readonly verdict: "holds"; readonly known: AppliedWrites }
   | { readonly verdict: "violated" }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 type AppliedWrites = ReadonlyMap<number, readonly number[]>;
 
@@ -40,7 +40,7 @@ export function checkSession(
   const writes = [...operations.keys()].filter(isWrite);
   const reads = [...operations.keys()].filter((index) => !isWrite(index));
   if (writes.length > maxWrites) {
-    return { verdict: "unknown", says: `Session guarantees can only be checked for up to ${maxWrites} writes.` };
+    return { verdict: "unknown", message: `Session guarantees can only be checked for up to ${maxWrites} writes.` };
   }
   const precedesInSession = (a: number, b: number): boolean =>
     a < b && operations[a]!.process === operations[b]!.process;

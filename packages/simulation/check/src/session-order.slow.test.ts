@@ -55,9 +55,9 @@ it.each<[SessionGuarantee, holds: string, violated: string, says: string]>([
     "0 write 1 1..2\n1 read -> 1 3..4\n1 write 2 5..6\n2 read -> 2 7..8\n2 read -> 1 9..10",
     "Process 2 read 2 and then 1, although process 1 read 1 before it wrote 2.",
   ],
-])("%s: %j holds, %j doesn't", (guarantee, holds, violated, says) => {
+])("%s: %j holds, %j doesn't", (guarantee, holds, violated, message) => {
   expect(checkSessionOrder(parseHistory(holds), guarantee).verdict).toBe("holds");
-  expect(checkSessionOrder(parseHistory(violated), guarantee)).toMatchObject({ contradiction: { says } });
+  expect(checkSessionOrder(parseHistory(violated), guarantee)).toMatchObject({ contradiction: { says: message } });
 });
 
 /** Checks a guarantee directly from its definition, by trying each write order or comparing each pair. */

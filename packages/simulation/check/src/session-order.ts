@@ -12,7 +12,7 @@ import { assertHistory } from "./well-formed.ts";
 export type SessionOrderVerdict =
   | { readonly verdict: "holds" }
   | { readonly verdict: "violated"; readonly contradiction: Contradiction }
-  | { readonly verdict: "unknown"; readonly says: string };
+  | { readonly verdict: "unknown"; readonly message: string };
 
 /**
  * One process's read or write of one key. `write` is the write itself, the write that was read, or -1 for the initial
@@ -43,19 +43,19 @@ export function checkSessionOrder(
     (candidate) => candidate.outcome !== "fail" && !isRead(candidate) && !isWrite(candidate),
   );
   if (unsupported !== undefined) {
-    const says = `Session guarantees can only be checked for reads and writes, and this history has “${unsupported.f}.”`;
-    return { verdict: "unknown", says };
+    const message = `Session guarantees can only be checked for reads and writes, and this history has “${unsupported.f}.”`;
+    return { verdict: "unknown", message };
   }
   const reads = new ReadsFrom(history, initial);
   if (reads.thinAir !== undefined) {
-    const says = `${showValue(history[reads.thinAir]!.output ?? null)} was read, but nothing wrote it.`;
-    return { verdict: "violated", contradiction: { operations: [reads.thinAir], says } };
+    const message = `${showValue(history[reads.thinAir]!.output ?? null)} was read, but nothing wrote it.`;
+    return { verdict: "violated", contradiction: { operations: [reads.thinAir], says: message } };
   }
   if (reads.ambiguous !== undefined) {
     const value = showValue(history[reads.ambiguous]!.output ?? null);
     return {
       verdict: "unknown",
-      says: `${value} was written more than once. Session guarantees need unique values.`,
+      message: `${value} was written more than once. Session guarantees need unique values.`,
     };
   }
   const sessions = collectAccesses(history, reads);
@@ -216,7 +216,7 @@ function describeReordered(
     formatWrittenValue(history, write),
   );
   const between = laterWrite === witness.write ? "" : `, which came before ${last!}`;
-  const says = `Process ${process} read ${last!} and then ${first!}, although process ${history[laterWrite]!.process} ${action} ${first!} before it wrote ${next!}${between}.`;
+  const message = `Process ${process} read ${last!} and then ${first!}, although process ${history[laterWrite]!.process} ${action} ${first!} before it wrote ${next!}${between}.`;
   const operations = [cause.index, laterWrite, witness.write, witness.index, access.index];
-  return { operations: [...new Set(operations)].sort((a, b) => a - b), says };
+  return { operations: [...new Set(operations)].sort((a, b) => a - b), says: message };
 }

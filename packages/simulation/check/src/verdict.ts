@@ -50,7 +50,7 @@ export interface OrderViolated {
 export interface OrderUnknown {
   readonly verdict: "unknown";
   /** A description of the limit. */
-  readonly says: string;
+  readonly message: string;
   /** The number of steps taken. Each partition may overshoot its budget by one attempt. */
   readonly steps: number;
 }

@@ -21,10 +21,10 @@ export function buildDrill(file: DrillFile, baseGraph: ServiceGraph): Drill {
   const jobs = Object.values(baseGraph.sources).flatMap(({ arrivals }) =>
     arrivals.kind === "job" ? arrivals.startsAt : [],
   );
-  const firstFaultAt = Math.min(file.rings ?? ends, ...[...incidents, ...rollouts].map(({ at }) => at), ...jobs);
-  const pagedAt = file.rings ?? Math.floor(firstFaultAt / minute) * minute + defaultDetectionTime;
+  const firstFaultAt = Math.min(file.pagedAt ?? ends, ...[...incidents, ...rollouts].map(({ at }) => at), ...jobs);
+  const pagedAt = file.pagedAt ?? Math.floor(firstFaultAt / minute) * minute + defaultDetectionTime;
   const recursAt = file.returns === true ? ends + nextNight.before : undefined;
-  const order = file.order ?? file.evening;
+  const { order } = file;
   // A shared graph file may have incidents meant for other experiments.
   const actual = { ...baseGraph, duration: ends, incidents, rollouts };
   const changes = buildChanges(file);
@@ -114,9 +114,11 @@ function buildChanges({ changes = [], faults = {}, returns, begins, ends }: Dril
 
 /** Lists the faults that have a description, or all of them by name if none has one. */
 function buildFaults({ faults = {} }: DrillFile): readonly Fault[] {
-  const isDescribed = Object.values(faults).some(({ says }) => says !== undefined);
-  return Object.entries(faults).flatMap(([name, { says }], incident) =>
-    isDescribed && says === undefined ? [] : { incident, says: says ?? name.replaceAll(/[-_]/g, " ") },
+  const isDescribed = Object.values(faults).some(({ description }) => description !== undefined);
+  return Object.entries(faults).flatMap(([name, { description }], incident) =>
+    isDescribed && description === undefined
+      ? []
+      : { incident, description: description ?? name.replaceAll(/[-_]/g, " ") },
   );
 }
 
@@ -132,10 +134,10 @@ const buildLogs = ({ logs = [], ends }: DrillFile, incidents: readonly Incident[
   });
 
 function buildPanels({ looks = {}, leads = false }: DrillFile): readonly Panel[] {
-  const custom = Object.entries(looks).map(([id, { name, takes, says = "", servers, comesAfter, seenBy }]): Panel => {
+  const custom = Object.entries(looks).map(([id, { name, takes, text = "", servers, comesAfter, seenBy }]): Panel => {
     if (servers !== undefined) return { id, kind: "servers", name, takes, service: servers, seenBy: seenBy ?? servers };
     const time = comesAfter === undefined ? { takes, comesAfter: 0 } : { takes: 0, comesAfter };
-    return { id, kind: "text", name, says, ...time, ...(seenBy === undefined ? {} : { seenBy }) };
+    return { id, kind: "text", name, text, ...time, ...(seenBy === undefined ? {} : { seenBy }) };
   });
   return leads ? custom : [...standardPanels, ...custom];
 }
@@ -143,8 +145,8 @@ function buildPanels({ looks = {}, leads = false }: DrillFile): readonly Panel[]
 /** Returns the author's question, or one that asks where the first fault was. */
 function buildQuestion({ question }: DrillFile, { services, incidents = [], rollouts = [] }: ServiceGraph): Question {
   if (question !== undefined) {
-    const answers = question.answers.map(({ right: isCorrect = false, ...answer }) => ({ ...answer, isCorrect }));
-    return { asks: question.asks, answers };
+    const answers = question.answers.map(({ correct: isCorrect = false, ...answer }) => ({ ...answer, isCorrect }));
+    return { text: question.text, answers };
   }
   const [first] = [...incidents, ...rollouts].toSorted((a, b) => a.at - b.at);
   const elsewhere = "Outside any one service";
@@ -152,8 +154,8 @@ function buildQuestion({ question }: DrillFile, { services, incidents = [], roll
   const reply = `The first fault was ${correct[0]!.toLowerCase()}${correct.slice(1)}.`;
   const choices = [...Object.keys(services).map((name) => `In ${name}`), elsewhere];
   return {
-    asks: "Where did the incident start?",
-    answers: choices.map((says) => ({ says, isCorrect: says === correct, reply })),
+    text: "Where did the incident start?",
+    answers: choices.map((text) => ({ text, isCorrect: text === correct, reply })),
   };
 }
 
@@ -161,10 +163,12 @@ function buildExplanation(file: DrillFile, faults: readonly Fault[]): Explanatio
   const { story, whyTonight = "", clue, leavesOut = "", chapter, claim, after } = file;
   const { look: panel, ...evidence } = clue ?? {
     look: "services",
-    says: "Compare each service's graphs before and after the incident began.",
+    description: "Compare each service's graphs before and after the incident began.",
   };
   return {
-    summary: story ?? (faults.length === 0 ? "" : `What went wrong: ${faults.map(({ says }) => says).join("; ")}.`),
+    summary:
+      story ??
+      (faults.length === 0 ? "" : `What went wrong: ${faults.map(({ description }) => description).join("; ")}.`),
     whyTonight,
     clue: { ...evidence, panel },
     leavesOut,

@@ -57,6 +57,6 @@ export function buildHardMode(
     texts,
     actions: actions.filter((action) => !isSame(action, before.get(action.id))),
     // The normal clue's panel may no longer show anything.
-    debrief: { ...debrief, falseLead, ...(clue !== undefined && { clue: { says: clue, panel: "" } }) },
+    debrief: { ...debrief, falseLead, ...(clue !== undefined && { clue: { description: clue, panel: "" } }) },
   };
 }

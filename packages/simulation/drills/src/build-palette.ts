@@ -39,7 +39,7 @@ export function buildPalette(
 }
 
 function buildAction(verb: Verb, target: Target, effect: Effect, responses: readonly ResponseFile[]): PlayerAction {
-  const { amount, name, done, lasts, once } = effect;
+  const { amount, name, done, duration, once } = effect;
   const id = [verb, target.service, ...(amount?.slice(0, 1) ?? [])].join(":");
   // Later responses override earlier ones, key by key.
   const overrides: Partial<ResponseFile> = Object.fromEntries(
@@ -63,7 +63,7 @@ function buildAction(verb: Verb, target: Target, effect: Effect, responses: read
     does,
     because: "",
     ...(noOp !== undefined && { noOp: noOp.because }),
-    ...(lasts !== undefined && overrides.does === undefined && { lasts }),
+    ...(duration !== undefined && overrides.does === undefined && { duration }),
     ...(loses !== undefined && { loses }),
     ...(once && { once }),
     ...(isEscalation && { opens: buildReplyPanel(target, overrides.reply, ready) }),
@@ -75,6 +75,6 @@ function buildReplyPanel({ service, changes }: Target, reply: string | undefined
   const lastChange =
     last === undefined ? "We haven't changed anything." : `Our last change (${last.at}): ${last.what}.`;
   const metrics = `We see {rate ${service}} requests per second, {errors ${service}} errors, and {busy ${service}} utilization.`;
-  const says = reply ?? `${metrics} ${lastChange}`;
-  return { id: `reply:${service}`, kind: "text", name: `Reply from ${service}`, takes: 0, comesAfter, says };
+  const text = reply ?? `${metrics} ${lastChange}`;
+  return { id: `reply:${service}`, kind: "text", name: `Reply from ${service}`, takes: 0, comesAfter, text };
 }

@@ -7,7 +7,7 @@ const secondMitigation =
 const fairDrillYaml = shopDrillYaml.replace("  add:", `${secondMitigation}  add:`);
 
 const listProblems = (text: string): readonly string[] =>
-  checkDrill(readDrill(text, "shop.drill.yaml")).problems.map(({ says: message, hint }) => `${message} ${hint}`);
+  checkDrill(readDrill(text, "shop.drill.yaml")).problems.map(({ message, hint }) => `${message} ${hint}`);
 
 describe("checkDrill", () => {
   it("accepts a drill with two mitigations and a tempting action that doesn't help", () => {

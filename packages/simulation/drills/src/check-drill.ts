@@ -22,7 +22,7 @@ export interface PlanResult {
 
 /** A reason that a drill is unfair, and how to fix it. */
 export interface FairnessProblem {
-  readonly says: string;
+  readonly message: string;
   readonly hint: string;
 }
 
@@ -87,8 +87,8 @@ export function checkDrill(
     waiting: results[0]!,
     results: results.toSorted((a, b) => a.impact - b.impact),
     problems: variantResults.flatMap(({ problems }, index) =>
-      problems.map(({ says: message, hint }) => ({
-        says: variantResults.length > 1 ? `Variant ${index + 1}: ${message}` : message,
+      problems.map(({ message, hint }) => ({
+        message: variantResults.length > 1 ? `Variant ${index + 1}: ${message}` : message,
         hint,
       })),
     ),
@@ -128,13 +128,13 @@ function checkPalette(drill: Drill, outcomes: Outcomes): VariantResult {
   const problems: FairnessProblem[] = [];
   if (!results.some(({ ends }) => ends)) {
     const hint = "Add causes to the change that's at fault, or a response that ends the fault.";
-    problems.push({ says: "No action resolves the incident, and neither did the pairs that were tried.", hint });
+    problems.push({ message: "No action resolves the incident, and neither did the pairs that were tried.", hint });
   } else if (waiting.ends || waiting.impact < 2 * impactOf(best)) {
     problems.push(createTooMildProblem(waiting.impact, impactOf(best)));
   } else if (winners.length > maxWinnerFraction * single.length) {
     const message = `${winners.length} of ${single.length} single actions win, which is more than 20%.`;
     problems.push({
-      says: message,
+      message,
       hint: "Make the fault survive restarts, or set returns: true so that a fix has to last.",
     });
   }
@@ -142,7 +142,7 @@ function checkPalette(drill: Drill, outcomes: Outcomes): VariantResult {
 }
 
 const createTooMildProblem = (waiting: number, best: number): FairnessProblem => ({
-  says: `Doing nothing has an impact of ${waiting}, and the best action still has an impact of ${best}.`,
+  message: `Doing nothing has an impact of ${waiting}, and the best action still has an impact of ${best}.`,
   hint: "Make the incident last longer, or set waits: true if waiting is the lesson.",
 });
 
@@ -157,14 +157,14 @@ function findActionProblems(drill: Drill, results: readonly PlanResult[]): reado
     ({ ends, impact }) => ends && impact < waiting!.impact - computeMargin(waiting!.impact),
   );
   if (mitigations.length === 0 && !others.some(({ ends }) => ends)) {
-    problems.push({ says: "No action or pair of actions resolves the incident.", hint: "Add an action that does." });
+    problems.push({ message: "No action or pair of actions resolves the incident.", hint: "Add an action that does." });
   } else if (mitigations.length < 2) {
     const message = `Only ${mitigations.length === 0 ? "a pair of actions" : `"${getName(mitigations[0]!)}"`} resolves the incident with less impact than waiting.`;
-    problems.push({ says: message, hint: "Add a second mitigation, so that players can find their own." });
+    problems.push({ message, hint: "Add a second mitigation, so that players can find their own." });
   }
   if (early.every(({ impact }) => impact < waiting!.impact - computeMargin(waiting!.impact))) {
     problems.push({
-      says: "Every action helps.",
+      message: "Every action helps.",
       hint: "Add one that looks right but does no better than waiting.",
     });
   }
@@ -177,13 +177,13 @@ function findWaitingProblems(drill: Drill, results: readonly PlanResult[]): read
   const better = others.find(({ impact }) => impact < waiting!.impact - computeMargin(waiting!.impact));
   if (better !== undefined) {
     const message = `Waiting is marked as correct and has an impact of ${waiting!.impact}, but ${describePlan(drill, better.plan)} has only ${better.impact}.`;
-    problems.push({ says: message, hint: "Make the fix slower, or remove waits: true." });
+    problems.push({ message, hint: "Make the fix slower, or remove waits: true." });
   }
   if (!waiting!.ends)
-    problems.push({ says: "The incident doesn't resolve on its own.", hint: "Make it end before the drill does." });
+    problems.push({ message: "The incident doesn't resolve on its own.", hint: "Make it end before the drill does." });
   if (others.every(({ impact }) => impact <= waiting!.impact + computeMargin(waiting!.impact))) {
     problems.push({
-      says: "No action makes things worse.",
+      message: "No action makes things worse.",
       hint: "Add one that looks right but causes more failures.",
     });
   }

@@ -55,7 +55,7 @@ export function describeFixDurability(drill: Drill, steps: Plan, { over, nextNig
   const remaining = drill.faults.filter(({ incident }) => computeRepairTime(drill, incident, steps) > drill.ends);
   if (remaining.length === 0)
     return `${healthy}, and no fault was still active. This drill doesn't replay a recurrence.`;
-  const faults = remaining.map(({ says }) => says).join("; ");
+  const faults = remaining.map(({ description }) => description).join("; ");
   return `${healthy}, but only by working around a fault that was still active (${faults}).`;
 }
 

@@ -31,7 +31,7 @@ import { createActionReader } from "./read-actions.ts";
 interface PanelFile {
   readonly name: string;
   readonly takes: Microseconds;
-  readonly says?: string;
+  readonly text?: string;
   readonly servers?: string;
   readonly comesAfter?: Microseconds;
   readonly seenBy?: string;
@@ -48,13 +48,13 @@ interface PlayerActionFile {
 }
 
 interface AnswerFile {
-  readonly says: string;
-  readonly right?: boolean;
+  readonly text: string;
+  readonly correct?: boolean;
   readonly reply: string;
 }
 
 interface QuestionFile {
-  readonly asks: string;
+  readonly text: string;
   readonly answers: readonly AnswerFile[];
 }
 
@@ -71,10 +71,9 @@ export interface DrillFile extends Partial<Omit<Explanation, "chapter" | "summar
   readonly customers?: string;
   readonly lost: string;
   readonly order?: number;
-  readonly evening?: number;
   readonly leads?: boolean;
   readonly begins: number;
-  readonly rings?: Microseconds;
+  readonly pagedAt?: Microseconds;
   readonly ends: Microseconds;
   readonly faults?: Readonly<Record<string, Incident>>;
   readonly releases?: Readonly<Record<string, Rollout>>;
@@ -128,7 +127,7 @@ const panel = object<PanelFile>({
   fields: {
     name: required(text(80), "The button label."),
     takes: withDefault(duration(), "How long it takes to open.", minute, "1 min"),
-    says: { ...optional(paragraph, "The text to display.", "none; use `servers`"), alias: "text" },
+    text: { ...optional(paragraph, "The text to display.", "none; use `servers`"), formerKey: "says" },
     servers: optional(referenceTo("service"), "Lists each server of this service.", "none; use `text`"),
     comesAfter: optional(
       duration(1),
@@ -141,8 +140,8 @@ const panel = object<PanelFile>({
       "the service in `servers`, or the scribe",
     ),
   },
-  check({ says, servers, comesAfter }, path, context) {
-    if ((says === undefined) === (servers === undefined)) {
+  check({ text: content, servers, comesAfter }, path, context) {
+    if ((content === undefined) === (servers === undefined)) {
       context.rejectAt(path, "A panel shows either text or servers.", "Set either text or servers.");
     } else if (servers !== undefined && comesAfter !== undefined) {
       const hint = "Use takes to set how long the panel takes to open.";
@@ -171,14 +170,14 @@ const createPlayerActionReader = (names: FaultNames): Reader<PlayerActionFile> =
 const question = object<QuestionFile>({
   name: "a question",
   fields: {
-    asks: { ...required(sentence, "The question, asked before the debrief."), alias: "text" },
+    text: { ...required(sentence, "The question, asked before the debrief."), formerKey: "asks" },
     answers: required(
       listOf(
         object<AnswerFile>({
           name: "an answer",
           fields: {
-            says: { ...required(sentence, "The answer."), alias: "text" },
-            right: { ...optional(boolean, "Whether this is the correct answer.", "false"), alias: "correct" },
+            text: { ...required(sentence, "The answer."), formerKey: "says" },
+            correct: { ...optional(boolean, "Whether this is the correct answer.", "false"), formerKey: "right" },
             reply: required(sentence, "Feedback for a player who picks it."),
           },
         }),
@@ -188,7 +187,7 @@ const question = object<QuestionFile>({
     ),
   },
   check({ answers }, path, context) {
-    if (answers.filter(({ right: isCorrect }) => isCorrect === true).length === 1) return;
+    if (answers.filter(({ correct }) => correct === true).length === 1) return;
     context.rejectAt(`${path}.answers`, "Exactly one answer must be correct.", "Add correct: true to one of them.");
   },
 });
@@ -212,7 +211,7 @@ const explanation = {
     object<ClueFile>({
       name: "a clue",
       fields: {
-        says: { ...required(sentence, "The observation that points to the cause."), alias: "description" },
+        description: { ...required(sentence, "The observation that points to the cause."), formerKey: "says" },
         look: required(
           text(60),
           "The panel that shows it: a name from `looks`, or services, instances, logs, customer (traces), or changes.",
@@ -235,7 +234,7 @@ const explanation = {
       name: "a public incident",
       fields: {
         incident: required(text(100), "Its name and year."),
-        says: { ...required(sentence, "A short summary."), alias: "description" },
+        description: { ...required(sentence, "A short summary."), formerKey: "says" },
         url: required(text(500), "The URL of the incident report."),
       },
     }),
@@ -286,17 +285,19 @@ export const createDrillFileReader = (names: FaultNames): Reader<DrillFile> =>
       ),
       customers: optional(referenceTo("source"), "The source that represents customer traffic.", "the first source"),
       lost: withDefault(text(60), "The label for the impact count.", "failed requests", "failed requests"),
-      order: optional(count(1, 1_000), "Position among drills that `course.yaml` doesn't list.", "last"),
-      evening: optional(count(1, 1_000), "The older name for `order`.", "last"),
+      order: {
+        ...optional(count(1, 1_000), "Position among drills that `course.yaml` doesn't list.", "last"),
+        formerKey: "evening",
+      },
       leads: optional(
         boolean,
         "Whether the player is the incident commander, with people to ask but no dashboards.",
         "false",
       ),
       begins: withDefault(clockTime, "The time of day when the simulation starts.", 180, "3:00"),
-      rings: {
+      pagedAt: {
         ...optional(duration(1), "When the player is paged, measured from the start.", "4 min after the first fault"),
-        alias: "pagedAt",
+        formerKey: "rings",
       },
       ends: withDefault(duration(1), "When the player hands off.", 42 * minute, "42 min"),
       faults: optional(recordOf("faults", incident, 0), "The faults to inject, by name.", "nothing"),

@@ -15,7 +15,7 @@ import { buildTelemetry } from "./telemetry/telemetry.ts";
 /** The text in a panel. */
 export type PanelContent =
   /** A document or a message from a colleague, as of `at`. Live text has metrics that keep updating. */
-  | { readonly kind: "text"; readonly says: string; readonly at: string; readonly isLive?: true }
+  | { readonly kind: "text"; readonly text: string; readonly at: string; readonly isLive?: true }
   /** A colleague's reply that hasn't arrived yet. */
   | { readonly kind: "pending"; readonly arrivesAt: string };
 
@@ -129,8 +129,8 @@ function buildPanelContent(
 ): PanelContent {
   const arrivesAt = openedAt + panel.comesAfter;
   if (now < arrivesAt) return { kind: "pending", arrivesAt: formatClock(drill, arrivesAt) };
-  const says = interpolateMetrics(panel.says, drill, run, now);
+  const text = interpolateMetrics(panel.text, drill, run, now);
   // Text with live metrics is always current. Static text keeps the time it was first displayed.
-  if (says !== panel.says) return { kind: "text", says, at: formatClock(drill, now), isLive: true };
-  return { kind: "text", says, at: formatClock(drill, Math.min(now, arrivesAt + panel.takes)) };
+  if (text !== panel.text) return { kind: "text", text, at: formatClock(drill, now), isLive: true };
+  return { kind: "text", text, at: formatClock(drill, Math.min(now, arrivesAt + panel.takes)) };
 }

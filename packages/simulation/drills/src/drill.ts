@@ -62,7 +62,7 @@ export interface HardMode extends Pick<Drill, "logs" | "changes" | "debrief"> {
 export interface Fault {
   /** Its index in the graph's incidents. */
   readonly incident: number;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A log line from the drill file. It repeats from `from` to `until`, or appears once if they're equal. */
@@ -100,7 +100,7 @@ export type Panel = BasePanel &
      * A colleague's message or a document. `{served}` expands to the success rate and `{busy database}` to a service's
      * utilization. The player can keep working until it arrives.
      */
-    | { readonly kind: "text"; readonly says: string; readonly comesAfter: Microseconds }
+    | { readonly kind: "text"; readonly text: string; readonly comesAfter: Microseconds }
   );
 
 export interface PlayerAction {
@@ -118,7 +118,7 @@ export interface PlayerAction {
   /** Time until it takes effect. */
   readonly ready: Microseconds;
   /** How long its effect lasts, if it expires. */
-  readonly lasts?: Microseconds;
+  readonly duration?: Microseconds;
   /** Whether repeating it has no further effect. */
   readonly once?: true;
   /** The reason it does nothing, if it doesn't apply to its target. */
@@ -150,12 +150,12 @@ export interface Change {
 }
 
 export interface Question {
-  readonly asks: string;
+  readonly text: string;
   readonly answers: readonly Answer[];
 }
 
 export interface Answer {
-  readonly says: string;
+  readonly text: string;
   readonly isCorrect: boolean;
   readonly reply: string;
 }
@@ -166,7 +166,7 @@ export interface Explanation {
   /** Why it happened tonight rather than any other night. Like `summary` and `leavesOut`, it may be empty. */
   readonly whyTonight: string;
   /** The observation that points to the cause, and the ID of the panel that shows it (empty if none does). */
-  readonly clue: { readonly says: string; readonly panel: string; readonly seenBy?: string };
+  readonly clue: { readonly description: string; readonly panel: string; readonly seenBy?: string };
   /** In hard mode, the misleading evidence and how to rule it out. */
   readonly falseLead?: string;
   readonly leavesOut: string;
@@ -174,5 +174,5 @@ export interface Explanation {
   readonly chapter: string;
   readonly claim?: string;
   /** A similar real incident. */
-  readonly after?: { readonly incident: string; readonly says: string; readonly url: string };
+  readonly after?: { readonly incident: string; readonly description: string; readonly url: string };
 }

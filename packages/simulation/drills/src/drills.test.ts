@@ -60,7 +60,7 @@ describe("a drill", () => {
     expect(now).toBe(play("phone").now);
     expect(play("phone,look.mara,wait,wait").open[0]?.content).toEqual({
       kind: "text",
-      says: "The disk is full.",
+      text: "The disk is full.",
       at: "3:07",
     });
   });
@@ -152,7 +152,7 @@ describe("a drill file", () => {
       readDrill(text, "shop.drill.yaml");
     } catch (error) {
       if (error instanceof DeclarationError)
-        return error.problems.map(({ line, says: message, hint }) => `${line}: ${message} ${hint}`);
+        return error.problems.map(({ line, message, hint }) => `${line}: ${message} ${hint}`);
       throw error;
     }
     return [];
@@ -161,8 +161,8 @@ describe("a drill file", () => {
   it.each([
     ["end: fault", "end: falt", '15: There\'s no fault named "falt". Use fault.'],
     [
-      "says: The disk is full.",
-      'says: "GET /orders/{id} waits: {busy shopp}"',
+      "text: The disk is full.",
+      'text: "GET /orders/{id} waits: {busy shopp}"',
       "13: {busy shopp}: there's no such service. Use {busy shop}.",
     ],
     [
@@ -190,8 +190,8 @@ describe("a drill file", () => {
       "breaks: shop, at",
       '9: An incident has an unknown kind "breaks". Use one of slow,',
     ],
-    ["right: true, ", "", "19: Exactly one answer must be correct. Add correct: true to one of them."],
-    ["says: The disk is full.", "servers: shop", "13: Only a text panel can be delayed. Use takes"],
+    ["correct: true, ", "", "19: Exactly one answer must be correct. Add correct: true to one of them."],
+    ["text: The disk is full.", "servers: shop", "13: Only a text panel can be delayed. Use takes"],
     ["customers: people", "customers: peple", `5: There's no source "peple". Use people.`],
     ["work: 20 ms", "work: 20", '4: "20" has no unit. Use 20 ms, 20 s, or 20 min.'],
     [
@@ -200,7 +200,7 @@ describe("a drill file", () => {
       "16: An action can't change speed. Use slow or add-instances.",
     ],
     [
-      "errors: shop, share: 100 %, at: 2 min, for: 30 min, says: a full disk",
+      "errors: shop, share: 100 %, at: 2 min, for: 30 min, description: a full disk",
       "traffic: people, factor: 3, at: 2 min, for: 30 min",
       '15: An action can\'t end "fault", because traffic and speed are fixed before the drill starts.',
     ],
@@ -217,7 +217,7 @@ describe("a drill file", () => {
   });
 
   it("accepts the older key for order", () => {
-    expect(readDrill(`${shopDrillYaml}evening: 3\n`, "shop.drill.yaml").order).toBe(3);
+    expect(readDrill(`${shopDrillYaml}order: 3\n`, "shop.drill.yaml").order).toBe(3);
   });
 
   it("can reference a service graph file", () => {

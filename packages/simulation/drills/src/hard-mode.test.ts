@@ -9,7 +9,7 @@ import { pickDrill } from "./pick-drill.ts";
 /** Lists the authored evidence that a player can read. A commander only hears what people say. */
 const listEvidence = ({ leads, logs, changes, panels }: Drill): readonly string[] => [
   ...(leads ? [] : [...logs.map(({ text }) => text), ...changes.map(({ what }) => what)]),
-  ...panels.flatMap((panel) => (panel.kind === "text" ? panel.says : [])),
+  ...panels.flatMap((panel) => (panel.kind === "text" ? panel.text : [])),
 ];
 
 it.each(bookDrills)("%s hides a giveaway and adds a false lead in every variant", (_, drill) => {

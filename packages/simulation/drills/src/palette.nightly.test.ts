@@ -51,7 +51,7 @@ describe("a palette drill", () => {
       ["Roll back the last database config change"],
     ]);
     expect(play("").clock).toBe("3:05");
-    expect(playToDebrief("phone.1").correctAnswer.says).toBe("In database");
+    expect(playToDebrief("phone.1").correctAnswer.text).toBe("In database");
   });
 
   it("groups its actions by verb, target, and amount", () => {
@@ -100,7 +100,7 @@ describe("a palette drill", () => {
 
   it("gets a reply from any team it escalates to", () => {
     expect(play("phone.1,act.escalate:database,wait,wait").open[0]!.content).toMatchObject({
-      says: "We see 2.0 requests per second, 100% errors, and 1% utilization. Our last change (3:01): Changed a limit.",
+      text: "We see 2.0 requests per second, 100% errors, and 1% utilization. Our last change (3:01): Changed a limit.",
     });
   });
 
@@ -128,7 +128,7 @@ describe("a debrief", () => {
     );
     expect(steps.map(({ verdict }) => verdict)).toEqual(["No effect", "Ended the outage", "Made it worse"]);
     expect(steps[1]!.because).toContain("at 3:09, the error rate was 0%, compared with 100% in a replay without it");
-    expect(timeline.map(({ at, says }) => `${at} ${says}`)).toEqual(
+    expect(timeline.map(({ at, text }) => `${at} ${text}`)).toEqual(
       expect.arrayContaining(["3:09 Fault ended: bad config", "3:15 Expired: Shed 50% at shop"]),
     );
     expect([won, headline]).toEqual([true, "You ended the outage at 3:15."]);
@@ -155,7 +155,7 @@ describe("a debrief", () => {
     const lossy = read(yaml.replace(/variants:.*/, responses).replaceAll("$service", "database"));
     const link = "phone,act.escalate:provider,act.fail-over:database,hand-over,tell.0,explain.0";
     const { timeline, lasting, bestSummary } = createPlayer(lossy, outcomes).play(readMoves(link, lossy)).debrief!;
-    const events = timeline.map(({ says }) => says);
+    const events = timeline.map(({ text }) => text);
     expect(events).toEqual(expect.arrayContaining(["Fault bypassed: bad config", "Reply from provider"]));
     expect(events).not.toContain("Fault ended: bad config");
     expect(lasting).toContain("a fault that was still active (bad config)");
@@ -181,7 +181,7 @@ describe("a debrief", () => {
     expect([does, means]).toEqual([[], `${reason} This will do nothing.`]);
     const { steps, timeline } = playToDebrief(`phone,act.${id}`);
     expect(steps).toMatchObject([{ saved: 0, verdict: "No effect", because: `${reason} Nothing changed.` }]);
-    expect(timeline.filter(({ time }) => time > drill.pagedAt).map(({ says }) => says)).toEqual([
+    expect(timeline.filter(({ time }) => time > drill.pagedAt).map(({ text }) => text)).toEqual([
       expect.stringMatching(/^Found no /),
       "shop: Rotated logs (schedule)",
     ]);
@@ -226,7 +226,7 @@ describe("checking a palette drill", () => {
   const single = yaml.replace(/variants.*/, "variants: [{ service: shop }]");
   const describeProblems = (text: string): string =>
     checkDrill(read(text))
-      .problems.map(({ says }) => says)
+      .problems.map(({ message }) => message)
       .join("\n");
 
   it("rejects a drill where more than 20% of actions win", () => {
@@ -264,7 +264,7 @@ describe("checking a palette drill", () => {
         return read(yaml.replace(original, () => replacement)).name;
       } catch (error) {
         if (!(error instanceof DeclarationError)) throw error;
-        return error.problems.map((problem) => `${problem.line}: ${problem.says} ${problem.hint}`).join("\n");
+        return error.problems.map((problem) => `${problem.line}: ${problem.message} ${problem.hint}`).join("\n");
       }
     };
     expect(readMessages()).toContain(expected);

@@ -13,7 +13,7 @@ export function pickDrill(base: Drill, moves: readonly Move[]): Drill {
     ...evidence,
     actions: drill.actions.map((action) => actions.find(({ id }) => id === action.id) ?? action),
     panels: drill.panels.map((panel) =>
-      Object.hasOwn(texts, panel.id) ? { ...panel, says: texts[panel.id]! } : panel,
+      Object.hasOwn(texts, panel.id) ? { ...panel, text: texts[panel.id]! } : panel,
     ),
   };
 }

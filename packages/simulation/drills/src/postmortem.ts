@@ -68,15 +68,15 @@ function formatMilestones(drill: Drill, { actual, timeline, timeToMitigate }: De
 function formatEvents(drill: Drill, progress: Progress, { timeline, steps }: Debrief & Scores): readonly string[] {
   const updates = progress.statusUpdates.map(({ at, status }) => ({
     time: at,
-    says: `Status page: “${drill.status[status]}”`,
+    text: `Status page: “${drill.status[status]}”`,
   }));
-  const entries = timeline.map(({ time, says, step }) => {
-    if (step === undefined) return { time, says };
+  const entries = timeline.map(({ time, text, step }) => {
+    if (step === undefined) return { time, text };
     const { prediction } = progress.steps[step - 1]!;
     const expectation = prediction === undefined ? "" : ` We expected ${expected[prediction]}.`;
-    return { time, says: `${says}.${expectation} ${steps[step - 1]!.because}` };
+    return { time, text: `${text}.${expectation} ${steps[step - 1]!.because}` };
   });
   return [...updates, ...entries]
     .toSorted((a, b) => a.time - b.time)
-    .map(({ time, says }) => `- ${formatClock(drill, time)} ${says}`);
+    .map(({ time, text }) => `- ${formatClock(drill, time)} ${text}`);
 }

@@ -30,7 +30,7 @@ interface ActionFile {
 }
 
 const after = withDefault(duration(), "Delay after the player takes the action.", 0, "immediately");
-const lasts = optional(duration(1), "How long it lasts.", "until the end");
+const lengthField = optional(duration(1), "How long it lasts.", "until the end");
 
 /** Parses a name into its index in `names`. */
 export const nameIndex = (kind: string, names: readonly string[]): Reader<number> => ({
@@ -56,7 +56,7 @@ const incidentVariants = Object.entries(incidentKinds.variants)
     const { at: _, until: __, ...otherFields } = fields;
     return [
       kind,
-      { ...variant, fields: { after, for: lasts, ...otherFields }, example: example.replace("at: ", "after: ") },
+      { ...variant, fields: { after, for: lengthField, ...otherFields }, example: example.replace("at: ", "after: ") },
     ];
   });
 
@@ -64,25 +64,25 @@ function buildVariants({ incidents, rollouts }: FaultNames): Readonly<Record<str
   const { at: _, ...rolloutFields } = rollout.fields;
   return {
     end: {
-      says: "Ends a fault.",
+      description: "Ends a fault.",
       fields: { after, fault: required(nameIndex("fault", incidents), "The fault's name.") },
       main: "fault",
       example: `{ end: ${incidents[0] ?? "NAME"}, after: 2 min }`,
     },
     "roll-back": {
-      says: "Rolls back a release.",
+      description: "Rolls back a release.",
       fields: { after, release: required(nameIndex("release", rollouts), "The release's name.") },
       main: "release",
       example: `{ roll-back: ${rollouts[0] ?? "NAME"} }`,
     },
     rollout: {
-      says: "Rolls out another version.",
+      description: "Rolls out another version.",
       fields: { after, ...rolloutFields },
       main: "service",
       example: "{ rollout: shop, what: version, waves: [50 %, 100 %], bake: 1 min }",
     },
     "scale-on": {
-      says: "Changes the metric that a service's autoscaler tracks.",
+      description: "Changes the metric that a service's autoscaler tracks.",
       fields: {
         after,
         service: required(referenceTo("service"), "A service that has autoscaling."),

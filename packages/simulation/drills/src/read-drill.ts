@@ -32,11 +32,11 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
   const parsed = parseYaml(text);
   if (!("tree" in parsed)) {
     throw new DeclarationError(
-      parsed.map(({ at, says: message, hint }) => ({
+      parsed.map(({ at, message, hint }) => ({
         file: fileName,
         ...at,
         path: "",
-        says: message,
+        message,
         hint,
       })),
     );
@@ -44,7 +44,7 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
   const [first, ...variants] = expandVariants(parsed.tree, fileName).map((tree) => {
     const { graph, names } = loadGraph(tree, fileName, readFile);
     const context = new ParseContext(fileName, names);
-    for (const { at, says: message, hint } of parsed.diagnostics) context.reject(at, "", message, hint);
+    for (const { at, message, hint } of parsed.diagnostics) context.reject(at, "", message, hint);
     const faultNames = { incidents: listKeys(tree, "faults"), rollouts: listKeys(tree, "releases") };
     const file = createDrillFileReader(faultNames).read(tree, "", context);
     if (file === undefined || context.problems.length > 0) throw new DeclarationError(context.sortedProblems());
@@ -52,12 +52,12 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
     const reject = createReject(tree, fileName);
     checkRun(drill, file, reject);
     checkNames(drill, file, reject);
-    const hard = buildHardMode(file, graph, drill, (path, says, hint) => reject(path, [{ says, hint }]));
+    const hard = buildHardMode(file, graph, drill, (path, message, hint) => reject(path, [{ message, hint }]));
     return { ...drill, ...(hard && { hard }) };
   });
   if (variants.some((variant) => buildFirstScreenKey(variant) !== buildFirstScreenKey(first!))) {
     const message = "The variants differ in their alert, times, or services, which are shown before one is chosen.";
-    createReject(parsed.tree, fileName)("variants", [{ says: message, hint: "Make those the same in every variant." }]);
+    createReject(parsed.tree, fileName)("variants", [{ message, hint: "Make those the same in every variant." }]);
   }
   return { ...first!, variants };
 }
@@ -65,7 +65,7 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
 const buildFirstScreenKey = ({ name, begins, pagedAt, ends, leads, graph }: Drill): string =>
   JSON.stringify([name, begins, pagedAt, ends, leads, Object.keys(graph.services)]);
 
-type Problem = Pick<GraphProblem, "says" | "hint">;
+type Problem = Pick<GraphProblem, "message" | "hint">;
 type Reject = (path: string, problems: readonly Problem[]) => void;
 
 /** Returns a function that throws if there are any problems at a path. */
@@ -74,14 +74,14 @@ const createReject =
   (path, problems) => {
     if (problems.length === 0) return;
     const at = findClosestNode(tree, path).at;
-    throw new DeclarationError(problems.map(({ says: message, hint }) => ({ file, ...at, path, says: message, hint })));
+    throw new DeclarationError(problems.map(({ message, hint }) => ({ file, ...at, path, message, hint })));
   };
 
 /** Runs the checks that need the whole drill, such as a fault on server 5 of 4. */
 function checkRun({ graph, actions, palette, pagedAt, ends }: Drill, file: DrillFile, reject: Reject): void {
   if (ends <= pagedAt) {
     const hint = "Use a later time for ends, or an earlier one for pagedAt.";
-    reject("ends", [{ says: "The drill ends before the page fires.", hint }]);
+    reject("ends", [{ message: "The drill ends before the page fires.", hint }]);
   }
   const faults = Object.keys(file.faults ?? {});
   const releases = Object.keys(file.releases ?? {});
@@ -101,7 +101,7 @@ function checkRun({ graph, actions, palette, pagedAt, ends }: Drill, file: Drill
         const actionProblems = problemsOfAction(action, graph, allEffects);
         if (actionProblems.length === 0 || action.kind !== "end-incident") return actionProblems;
         const message = `An action can't end "${faults[action.incident % faults.length]}", because traffic and speed are fixed before the drill starts.`;
-        return [{ says: message, hint: "Use another kind of fault, such as slow or errors." }];
+        return [{ message, hint: "Use another kind of fault, such as slow or errors." }];
       });
     reject(palette ? (isAuthored ? `responses.${response}` : "changes") : `actions.${id}`, problems);
   }
@@ -117,13 +117,13 @@ function checkNames({ graph, actions, panels, formerly }: Drill, file: DrillFile
     const [input, ...candidates] = [id, ...similarActions.map((action) => action.id)].map((name) =>
       name.replaceAll(":", " "),
     );
-    return [{ says: `The palette has no action "${input}".`, hint: suggest(input!, candidates) }];
+    return [{ message: `The palette has no action "${input}".`, hint: suggest(input!, candidates) }];
   };
   for (const [index, response] of (file.responses ?? []).entries()) {
     if (!actions.some(({ id }) => covers(response, id)))
       reject(`responses.${index}`, reportUnknownAction(response.action));
     if (response.reply !== undefined && !response.action.startsWith("escalate")) {
-      reject(`responses.${index}`, [{ says: "Only escalate has a reply.", hint: "Remove reply." }]);
+      reject(`responses.${index}`, [{ message: "Only escalate has a reply.", hint: "Remove reply." }]);
     }
     reject(`responses.${index}`, findTextProblems(response.reply ?? "", graph));
   }
@@ -135,14 +135,13 @@ function checkNames({ graph, actions, panels, formerly }: Drill, file: DrillFile
     for (const [index, { service, instance = 1 }] of logs.entries()) {
       const { instances } = graph.services[service]!;
       const message = `${service} has no instance ${instance}.`;
-      if (instance > instances)
-        reject(`${path}.${index}`, [{ says: message, hint: `Use a number from 1 to ${instances}.` }]);
+      if (instance > instances) reject(`${path}.${index}`, [{ message, hint: `Use a number from 1 to ${instances}.` }]);
     }
   }
   for (const [id, text] of Object.entries(file.hard?.looks ?? {}))
     reject(`hard.looks.${id}`, findTextProblems(text, graph));
   for (const panel of panels) {
-    if (panel.kind === "text") reject(`looks.${panel.id}`, findTextProblems(panel.says, graph));
+    if (panel.kind === "text") reject(`looks.${panel.id}`, findTextProblems(panel.text, graph));
   }
 }
 
@@ -151,7 +150,7 @@ function findTextProblems(text: string, { services }: ServiceGraph): readonly Pr
   return [...text.matchAll(placeholder)].flatMap(([input, metric, name]) => {
     if (Object.hasOwn(services, name!)) return [];
     const candidates = Object.keys(services).map((service) => `{${metric} ${service}}`);
-    return [{ says: `${input}: there's no such service.`, hint: `Use ${candidates.join(" or ")}.` }];
+    return [{ message: `${input}: there's no such service.`, hint: `Use ${candidates.join(" or ")}.` }];
   });
 }
 
@@ -187,15 +186,13 @@ function loadGraph(tree: YamlNode, fileName: string, readFile: ((name: string) =
     const at = node?.at ?? tree.at;
     const message = "A drill needs a service graph.";
     const hint = "Add graph: with sources and services under it, or with the name of a graph file.";
-    throw new DeclarationError([{ file: fileName, ...at, path: "graph", says: message, hint }]);
+    throw new DeclarationError([{ file: fileName, ...at, path: "graph", message, hint }]);
   }
   const misplaced = node.entries.find(({ key }) => key === "incidents" || key === "rollouts");
   if (misplaced !== undefined) {
     const message = `A drill's graph can't have ${misplaced.key}.`;
     const hint = `Move them to ${misplaced.key === "incidents" ? "faults" : "releases"} and name each one, so that an action can end it.`;
-    throw new DeclarationError([
-      { file: fileName, ...misplaced.keyAt, path: `graph.${misplaced.key}`, says: message, hint },
-    ]);
+    throw new DeclarationError([{ file: fileName, ...misplaced.keyAt, path: `graph.${misplaced.key}`, message, hint }]);
   }
   const completed = withNameAndDuration(node);
   const context = new ParseContext(fileName, collectDeclaredNames(completed));

@@ -11,7 +11,7 @@ export function expandVariants(tree: YamlNode, file: string): readonly YamlNode[
   const list = tree.kind === "map" ? tree.entries.find(({ key }) => key === "variants")?.value : undefined;
   if (tree.kind !== "map" || list === undefined) return [tree];
   const reject = (at: Position, message: string, hint: string): never => {
-    throw new DeclarationError([{ file, ...at, path: "variants", says: message, hint }]);
+    throw new DeclarationError([{ file, ...at, path: "variants", message, hint }]);
   };
   const maps = list.kind === "list" ? list.items.filter((item) => item.kind === "map") : [];
   if (list.kind !== "list" || maps.length !== list.items.length || maps.length === 0 || maps.length > maxVariants) {

@@ -22,7 +22,9 @@ export function computeFingerprint(drill: Drill, simulation = new SpeculativeSim
   const variants = drill.palette
     ? [drill.waits, drill.variants.map(collectOutcomeInputs)]
     : drill.variants.map(collectOutcomeInputs);
-  return (hashText(JSON.stringify([collectOutcomeInputs(drill), run.traceHash, ...variants])) >>> 0).toString(16);
+  const inputs = JSON.stringify([collectOutcomeInputs(drill), run.traceHash, ...variants]);
+  // Stored fingerprints cover an incident's description under its former key.
+  return (hashText(inputs.replaceAll('"description":"', '"says":"')) >>> 0).toString(16);
 }
 
 const collectOutcomeInputs = ({ graph, customers, pagedAt, ends, returns, actions }: Drill): unknown => [

@@ -14,7 +14,7 @@ export interface TimelineEntry {
   /** `time` as a time of day. */
   readonly at: string;
   readonly kind: "change" | "fault" | "page" | "action" | "effect" | "traffic";
-  readonly says: string;
+  readonly text: string;
   /** The number of the player's action, starting at 1. */
   readonly step?: number;
 }
@@ -24,9 +24,9 @@ type Entry = Omit<TimelineEntry, "at">;
 /** Returns when an action's effect expires, unless it's permanent or a later action replaces it first. */
 export function findExpiryTime(steps: Plan, index: number): Microseconds | undefined {
   const { at, action } = steps[index]!;
-  const { ready, lasts, choice } = action;
-  if (lasts === undefined) return undefined;
-  const expiry = at + ready + lasts;
+  const { ready, duration, choice } = action;
+  if (duration === undefined) return undefined;
+  const expiry = at + ready + duration;
   const isReplaced = steps
     .slice(index + 1)
     .some(
@@ -37,29 +37,29 @@ export function findExpiryTime(steps: Plan, index: number): Microseconds | undef
 }
 
 const buildFaultEntries = (drill: Drill, steps: Plan): readonly Entry[] =>
-  drill.faults.flatMap(({ incident, says }): readonly Entry[] => {
+  drill.faults.flatMap(({ incident, description }): readonly Entry[] => {
     const { at, kind } = drill.graph.incidents![incident]!;
     const end = computeIncidentEnd(drill, incident, steps);
-    if (kind === "cache-flush") return [{ time: at, kind: "fault", says: `Fault: ${says}` }];
+    if (kind === "cache-flush") return [{ time: at, kind: "fault", text: `Fault: ${description}` }];
     if (end <= at) return [];
     const repair = computeRepairTime(drill, incident, steps);
-    const bypass: Entry = { time: end, kind: "fault", says: `Fault bypassed: ${says}` };
+    const bypass: Entry = { time: end, kind: "fault", text: `Fault bypassed: ${description}` };
     return [
-      { time: at, kind: "fault", says: `Fault began: ${says}` },
+      { time: at, kind: "fault", text: `Fault began: ${description}` },
       ...(end < repair ? [bypass] : []),
-      { time: repair, kind: "fault", says: `Fault ended: ${says}` },
+      { time: repair, kind: "fault", text: `Fault ended: ${description}` },
     ];
   });
 
 const buildActionEntries = (steps: Plan): readonly Entry[] =>
   steps.flatMap(({ at, action: { name, done, ready, opens, noOp } }, index) => {
-    const entries: Entry[] = [{ time: at, kind: "action", says: done, step: index + 1 }];
+    const entries: Entry[] = [{ time: at, kind: "action", text: done, step: index + 1 }];
     const expiry = findExpiryTime(steps, index);
     if ((ready > minute || opens !== undefined) && noOp === undefined) {
-      const says = opens === undefined ? `Took effect: ${name}` : opens.name;
-      entries.push({ time: at + ready, kind: "effect", says });
+      const text = opens === undefined ? `Took effect: ${name}` : opens.name;
+      entries.push({ time: at + ready, kind: "effect", text });
     }
-    if (expiry !== undefined) entries.push({ time: expiry, kind: "effect", says: `Expired: ${name}` });
+    if (expiry !== undefined) entries.push({ time: expiry, kind: "effect", text: `Expired: ${name}` });
     return entries;
   });
 
@@ -73,9 +73,9 @@ function buildTrafficEntries(drill: Drill, customers: Traffic): readonly Entry[]
   for (let from = 0; from + minute <= drill.ends; from += minute) {
     const rate = computeSuccessRate(customers, from, from + minute);
     if (rate >= healthyRate === reported >= healthyRate && Math.abs(rate - reported) < largeChange) continue;
-    const says = `${name} ${rate < reported ? "rose" : "fell"} to ${formatPercent(1 - rate)} (1-minute average)`;
+    const text = `${name} ${rate < reported ? "rose" : "fell"} to ${formatPercent(1 - rate)} (1-minute average)`;
     // List it last in its minute, after whatever caused it.
-    entries.push({ time: from + minute - 1, kind: "traffic", says });
+    entries.push({ time: from + minute - 1, kind: "traffic", text });
     reported = rate;
   }
   return entries;
@@ -91,10 +91,14 @@ export function buildTimeline(
   const changes = drill.changes.flatMap(({ time = -1, service, what: description, who }): readonly Entry[] =>
     time < 0
       ? []
-      : [{ time, kind: "change", says: `${service === undefined ? "" : `${service}: `}${description} (${who})` }],
+      : [{ time, kind: "change", text: `${service === undefined ? "" : `${service}: `}${description} (${who})` }],
   );
-  const scaled = scaling.map(({ at, says }): Entry => ({ time: at, kind: "change", says: `Autoscaler: ${says}` }));
-  const page: Entry = { time: drill.pagedAt, kind: "page", says: `Paged: ${drill.name}` };
+  const scaled = scaling.map(({ at, description }): Entry => ({
+    time: at,
+    kind: "change",
+    text: `Autoscaler: ${description}`,
+  }));
+  const page: Entry = { time: drill.pagedAt, kind: "page", text: `Paged: ${drill.name}` };
   return [
     ...changes,
     ...scaled,

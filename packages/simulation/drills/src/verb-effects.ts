@@ -27,7 +27,7 @@ export interface Effect {
   readonly done: string;
   readonly means: string;
   readonly ready: Microseconds;
-  readonly lasts?: Microseconds;
+  readonly duration?: Microseconds;
   readonly once?: true;
   /** Set if the target has nothing to apply the verb to: the reason, and the timeline entry that replaces `done`. */
   readonly noOp?: { readonly because: string; readonly done: string };
@@ -134,19 +134,19 @@ function limitQueue({ service, graph }: Target): readonly Effect[] {
 }
 
 const retryLimits = [
-  { id: "none", label: "no retries", says: "don't retry", limit: { attempts: 1 } },
-  { id: "one", label: "1 retry", says: "retry at most once", limit: { attempts: 2 } },
-  { id: "budget", label: "10% budget", says: "retry at most one call in ten", limit: { budget: 0.1 } },
+  { id: "none", label: "no retries", description: "don't retry", limit: { attempts: 1 } },
+  { id: "one", label: "1 retry", description: "retry at most once", limit: { attempts: 2 } },
+  { id: "budget", label: "10% budget", description: "retry at most one call in ten", limit: { budget: 0.1 } },
 ] as const;
 
 function limitRetries({ service, graph }: Target): readonly Effect[] {
   // Players name either end of a call, so the limit applies to both the service's callers and its own calls.
   const retried = listCalls(graph).filter(({ from, to, retry }) => retry !== undefined && [from, to].includes(service));
-  return retryLimits.map(({ id, label, says, limit }) => ({
+  return retryLimits.map(({ id, label, description, limit }) => ({
     amount: [id, label],
     name: `Limit retries at ${service} (${label})`,
     done: `Limited retries at ${service} (${label})`,
-    means: `Calls to and from ${service} ${says}.`,
+    means: `Calls to and from ${service} ${description}.`,
     ready: halfMinute,
     ...(retried.length === 0 && {
       noOp: { because: `No call to or from ${service} is retried.`, done: `Found no retries to limit at ${service}` },
@@ -223,7 +223,7 @@ const shedLoad = ({ service }: Target): readonly Effect[] => [
     done: `Shed ${percent}% at ${service}`,
     means: `Rejects ${percent}% of requests to ${service}, including retries, for 5 min. Replaces any earlier setting.`,
     ready: halfMinute,
-    lasts: shedDuration,
+    duration: shedDuration,
     does: (at) => [{ kind: "shed", at, until: at + shedDuration, service, share: percent / 100 }],
   })),
   {

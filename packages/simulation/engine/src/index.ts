@@ -2,7 +2,7 @@
  * The protocol simulator: define nodes, run them under faults in virtual time, and shrink failing runs.
  *
  * @example
- * const { verdict, says } = runSystem(raftSystem, { seed: 25, mutant: "vote-not-durable" });
+ * const { verdict, message } = runSystem(raftSystem, { seed: 25, mutant: "vote-not-durable" });
  */
 export { asTheProtocolSays } from "./properties/protocol-conformance.ts";
 export { drawClocks, stopwatch, trueClock, trueDelay } from "./nodes/clock.ts";
@@ -78,5 +78,4 @@ export type { FeedbackResult } from "./search/feedback.ts";
 export { createViolation } from "./properties/violation.ts";
 export type { Violation, ViolationValues } from "./properties/violation.ts";
 export type { FormerWording } from "./properties/former-wording.ts";
-export { defineProperty } from "./system/system-input.ts";
-export type { PropertyInput, SystemInput } from "./system/system-input.ts";
+export { defineProperty } from "./properties/define-property.ts";

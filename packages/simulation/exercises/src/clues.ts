@@ -29,13 +29,13 @@ export interface Clue {
   /** "safety" if the code did something it shouldn't have, and "liveness" if it left something undone. */
   readonly kind: "safety" | "liveness";
   /** The explanation. Names such as "n2" are expanded to "server 2". */
-  readonly says: string;
+  readonly message: string;
   /** The call to blame. Default: the current one. */
   readonly culprit?: CallContext;
   /** Picks the line within that call. Default, and fallback: `blameEffect`. */
   readonly blame?: Blame;
   /** An earlier call that the failure makes no sense without. The timeline always shows it. */
-  readonly origin?: { readonly call: CallContext; readonly title: string; readonly says: string };
+  readonly origin?: { readonly call: CallContext; readonly title: string; readonly message: string };
   /** True if the decision is often harmless, so any other clue of the same kind takes priority. */
   readonly isWeak?: true;
 }
@@ -47,13 +47,17 @@ export interface Clue {
  */
 export type InspectorFactory<Code> = () => (call: HandlerCall<Code>) => Clue | undefined;
 
-type ClueDetails = Omit<Clue, "kind" | "says">;
+type ClueDetails = Omit<Clue, "kind" | "message">;
 
-export const createSafetyClue = (says: string, details?: ClueDetails): Clue => ({ kind: "safety", says, ...details });
+export const createSafetyClue = (message: string, details?: ClueDetails): Clue => ({
+  kind: "safety",
+  message,
+  ...details,
+});
 
-export const createLivenessClue = (says: string, details?: ClueDetails): Clue => ({
+export const createLivenessClue = (message: string, details?: ClueDetails): Clue => ({
   kind: "liveness",
-  says,
+  message,
   ...details,
 });
 

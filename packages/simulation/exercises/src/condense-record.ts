@@ -35,7 +35,7 @@ export function condenseRecord(
   const skips = gaps.map(({ start, end }) => ({
     at: start,
     title: `${Math.round(end - start).toLocaleString("en-US")} ms pass`,
-    says: `The timeline and its clock skip this stretch, which has ${pluralize(record.calls.filter(({ at, until }) => at > start && until < end).length, "other request")}.`,
+    description: `The timeline and its clock skip this stretch, which has ${pluralize(record.calls.filter(({ at, until }) => at > start && until < end).length, "other request")}.`,
   }));
   const states = record.states.filter(({ node, at }, index) => {
     const next = record.states.find((other, position) => position > index && other.node === node);

@@ -73,7 +73,7 @@ export function compareCosts(readerSystem: System, referenceSystem: System): Com
   referenceCosts.set(referenceSystem, reference);
   const difference = actual.faultFree.p50 - reference.faultFree.p50;
   return {
-    says:
+    message:
       difference < 0
         ? "Your solution is faster."
         : difference > 0

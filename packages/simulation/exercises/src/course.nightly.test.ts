@@ -168,17 +168,17 @@ describe.each(exercises)("$id", (exercise) => {
     { timeout },
     async (file) => {
       const verdict = await gradeFile(exercise, file);
-      expect(verdict).toMatchObject({ kind: "wrong", says: expect.any(String) as string });
+      expect(verdict).toMatchObject({ kind: "wrong", message: expect.any(String) as string });
       expect(verdict).toHaveProperty("cause", expect.not.stringMatching(/^The last call|^Your code wasn't|undefined/));
       expect(verdict).toHaveProperty("cause", expect.stringContaining(causes[`${id}/${file}`] ?? ""));
-      expect(verdict).toHaveProperty("says", expect.stringContaining(headlines[`${id}/${file}`] ?? ""));
-      expect(verdict).toHaveProperty("says", expect.not.stringMatching(/\{\w+\}/));
+      expect(verdict).toHaveProperty("message", expect.stringContaining(headlines[`${id}/${file}`] ?? ""));
+      expect(verdict).toHaveProperty("message", expect.not.stringMatching(/\{\w+\}/));
       if (verdict.kind === "wrong" && verdict.failingRun.kind === "protocol") {
         // A timeline with hundreds of calls is unreadable.
         expect(verdict.failingRun.record.calls.length).toBeLessThan(40);
         const { record, landmarks } = verdict.failingRun;
         const shown = landmarks.filter(({ at }) => at >= record.from && at <= record.until);
-        expect(shown.map(({ says }) => says)).toContain(verdict.cause);
+        expect(shown.map(({ description }) => description)).toContain(verdict.cause);
         expect(shown[0]!.title).toContain(origins[`${id}/${file}`] ?? "");
       }
       const source = readFileSync(join(codeDir, id, file), "utf8").split("\n");

@@ -34,7 +34,7 @@ it.each<[storm: string, overrides: Partial<InDoubtCode>, effect: string]>([
   const verdict = grade(exercise, createParticipant(overrides), { runs: 0, lineOf: () => 7 });
   expect(verdict).toMatchObject({ kind: "error", line: 7 });
   expect(verdict).toHaveProperty(
-    "says",
+    "message",
     expect.stringMatching(new RegExp(`event limit: within [\\d.]+ s, ${effect} [\\d,]+ times`)),
   );
 });
@@ -51,7 +51,7 @@ it("blames the bad vote, not the message count, when the rest of the protocol ca
   // Without the exercise's own test cases, a random run that never ends is the first to fail.
   expect(grade({ ...yourVote, testCases: [] }, code, { runs: 20 })).toMatchObject({
     kind: "wrong",
-    says: "the servers keep exchanging messages without making progress.",
+    message: "the servers keep exchanging messages without making progress.",
     cause: expect.stringContaining("log was less up to date") as string,
   });
 });

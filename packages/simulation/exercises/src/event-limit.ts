@@ -107,8 +107,8 @@ export function describeEventLimit(
   const advice = isCausedByReaderCode
     ? "Do this less often, and stop once it's no longer needed"
     : "Your code didn't do this directly, so check which state it leaves the server in";
-  const says = `A test run hit its event limit: within ${(endedAt / 1_000_000).toFixed(2)} s, ${descriptions.join(" and ")}. ${advice}`;
-  return { verdict: { kind: "error", says, line }, isCausedByReaderCode };
+  const message = `A test run hit its event limit: within ${(endedAt / 1_000_000).toFixed(2)} s, ${descriptions.join(" and ")}. ${advice}`;
+  return { verdict: { kind: "error", message, line }, isCausedByReaderCode };
 }
 
 const formatCount = (count: number): string => count.toLocaleString("en");

@@ -10,7 +10,7 @@ export type Handlers = Readonly<Record<string, (...args: unknown[]) => void>>;
 /** A variable or function available to the reader's code, with a short description. */
 export interface ApiEntry {
   readonly name: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A scripted test case that catches a known bug. */

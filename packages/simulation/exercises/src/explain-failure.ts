@@ -22,7 +22,7 @@ export function explainFailure(
   task: Task,
   code: object,
   failedRun: SystemRun,
-  options: JudgeOptions & { readonly foundBy: FoundBy; readonly says: string | undefined },
+  options: JudgeOptions & { readonly foundBy: FoundBy; readonly message: string | undefined },
 ): Verdict {
   const { exercise, system, lesson } = task;
   const error = failedRun.run.alarm?.error;
@@ -51,7 +51,7 @@ export function explainFailure(
   // Some handlers only run after a fault, so their errors first show up here.
   if (misuse !== undefined) return toErrorVerdict(misuse, options);
   const isStalled = property === recoveryProperty;
-  const prefer = isStalled || property === "prompt" || options.says !== undefined ? "liveness" : "safety";
+  const prefer = isStalled || property === "prompt" || options.message !== undefined ? "liveness" : "safety";
   const cause = findCause(task, code, failedRun, { prefer, maxEvents });
   // A lesson's notes are written for its own scenes, and only some of them apply to other runs.
   const { notes: _, ...lessonWithoutNotes } = lesson;
@@ -60,11 +60,11 @@ export function explainFailure(
   const causeLine = cause.location && options.lineOf?.(cause.location);
   return {
     kind: "wrong",
-    says:
-      options.says ??
+    message:
+      options.message ??
       (notes.length > 1 ? exercise.describeViolation?.(notes) : undefined) ??
       writeHeadline(replay, exercise.headlines),
-    cause: cause.says,
+    cause: cause.message,
     failingRun: { kind: "protocol", ...timeline },
     foundBy: options.foundBy,
     // A guess could point at a different handler from the one that the cause describes.
@@ -131,8 +131,8 @@ function explainEventLimit(
   const { record } = recordRun(withCode(task.exercise, task.system, code), task.lesson, span);
   return {
     kind: "wrong",
-    says: "the servers keep exchanging messages without making progress.",
-    cause: cause.says,
+    message: "the servers keep exchanging messages without making progress.",
+    cause: cause.message,
     failingRun: { kind: "protocol", record, landmarks: cause.landmarks },
     foundBy: options.foundBy,
     line: cause.location && options.lineOf?.(cause.location),

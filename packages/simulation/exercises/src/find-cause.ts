@@ -13,8 +13,8 @@ import type { Landmark } from "./verdict.ts";
 
 /** The explanation of a failing run. */
 export interface Cause {
-  readonly says: string;
-  /** The clue's kind, or `undefined` if there was no clue and `says` only describes the last handler call. */
+  readonly message: string;
+  /** The clue's kind, or `undefined` if there was no clue and `message` only describes the last handler call. */
   readonly kind: Clue["kind"] | undefined;
   readonly time: Microseconds;
   /** An error whose stack points at the line to blame. */
@@ -149,25 +149,25 @@ export function findCause(
   if (run.alarm !== undefined) flush(run.endpoints[run.alarm.node]!, run.endedAt);
   const best = causes[prefer] ?? causes.safety ?? causes.weak ?? causes.liveness;
   if (best === undefined) {
-    const says =
+    const message =
       lastCall === undefined ? "Your code wasn't called before the failure." : expandNames(describeLastCall(lastCall));
-    return { kind: undefined, says, time: 0, location: undefined, landmarks: [] };
+    return { kind: undefined, message, time: 0, location: undefined, landmarks: [] };
   }
-  const { kind, says, call, culprit = call, blame, origin } = best;
+  const { kind, message, call, culprit = call, blame, origin } = best;
   const accesses: Access[] = [];
   withCode(task.exercise, task.system, recordAccesses(task, code, indexes.get(culprit)!, accesses)).run(plan, seed, {
     maxEvents,
   });
-  const steps = [...(origin ? [origin] : []), { call, title: "Where it goes wrong", says }];
+  const steps = [...(origin ? [origin] : []), { call, title: "Where it goes wrong", message }];
   return {
     kind,
-    says: toProse(says),
+    message: toProse(message),
     time: call.time,
     location: (blame?.(accesses) ?? blameEffect(accesses))?.location,
     landmarks: steps.map((step) => ({
       at: Math.round(step.call.time / 100) / 10,
       title: step.title,
-      says: toProse(step.says),
+      description: toProse(step.message),
     })),
   };
 }

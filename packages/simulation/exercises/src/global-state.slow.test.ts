@@ -48,8 +48,8 @@ function createGlobalStateVoter(votes: Map<string, string>): YourVoteCode {
 
 describe("a global variable in the reader's code", () => {
   it("is reported with a suggested fix if it affects a protocol's next run", () => {
-    const says = expect.stringMatching(/global variable .* Store it in "state"/) as string;
-    expect(gradeById("pay-once", createGlobalStatePayments(new Map()))).toEqual({ kind: "error", says });
+    const message = expect.stringMatching(/global variable .* Store it in "state"/) as string;
+    expect(gradeById("pay-once", createGlobalStatePayments(new Map()))).toEqual({ kind: "error", message });
   });
 
   it("is reported if it only affects other runs", () => {
@@ -66,8 +66,8 @@ describe("a global variable in the reader's code", () => {
         return retries > 500 ? undefined : 100;
       },
     };
-    const says = expect.stringMatching(/global variable .* Store it in "memory"/) as string;
-    expect(gradeById("retry-policy", code)).toEqual({ kind: "error", says });
+    const message = expect.stringMatching(/global variable .* Store it in "memory"/) as string;
+    expect(gradeById("retry-policy", code)).toEqual({ kind: "error", message });
   });
 
   it("is allowed if it doesn't affect results", () => {

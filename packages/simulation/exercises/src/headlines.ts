@@ -37,12 +37,12 @@ export const expandNames = (message: string): string =>
     .replaceAll(/\bc(\d+)\b/g, "client $1");
 
 /** Describes a run's violation for the reader. The exercise's own headlines take priority. */
-export function writeHeadline({ violation, says, plan, run }: SystemRun, headlines: Headlines = {}): string {
-  if (violation === undefined) return expandNames(says);
+export function writeHeadline({ violation, message, plan, run }: SystemRun, headlines: Headlines = {}): string {
+  if (violation === undefined) return expandNames(message);
   const { code, values } = violation;
   const healed = run.nodes.filter(({ name, up }) => up && plan.core.includes(name));
   const pick = ({ [code]: headline }: Headlines): string | undefined =>
     typeof headline === "function" ? headline(values, healed) : headline;
   const template = pick(headlines) ?? pick(livenessHeadlines);
-  return expandNames(template === undefined ? violation.says : createViolation(code, template, values).says);
+  return expandNames(template === undefined ? violation.message : createViolation(code, template, values).message);
 }

@@ -38,10 +38,10 @@ const listTestCases = ({ exercise, system, lesson }: Task): readonly TestCase[] 
     ...(exercise.testCases ?? []),
     ...buildSmokeTests(system),
     ...lesson.mistakes.map(({ title, scene }) => ({ title, scene })),
-    ...system.mutants.flatMap(({ id, says }) => {
-      const scene = system.harm[id];
+    ...system.mutants.flatMap(({ id, description }) => {
+      const scene = system.counterexamples[id];
       const isInLesson = lesson.mistakes.some(({ mutant }) => mutant === id);
-      return scene === undefined || isInLesson ? [] : [{ title: says.replace(/\.$/, ""), scene }];
+      return scene === undefined || isInLesson ? [] : [{ title: description.replace(/\.$/, ""), scene }];
     }),
   ].toSorted((a, b) => countSteps(a) - countSteps(b));
 
@@ -100,7 +100,7 @@ function judgeRuns(task: Task, code: object, diagnostics: () => Diagnostics, opt
   const explain = (failedRun: SystemRun, foundBy: FoundBy, violationText?: string): Verdict =>
     diagnostic === undefined ||
     (failedRun.property === errorProperty && !matchesDiagnostic(failedRun.run.alarm?.error, diagnostic, options))
-      ? explainFailure(task, code, failedRun, { ...options, foundBy, says: violationText })
+      ? explainFailure(task, code, failedRun, { ...options, foundBy, message: violationText })
       : toErrorVerdict(diagnostic, options);
 
   for (let seed = 1; seed <= faultFreeRuns; seed += 1) {
@@ -148,7 +148,7 @@ function leaksStateBetweenRuns(system: System, freshSystem: System): boolean {
   }
   const second = seeds.toReversed().map((seed) => runSeed(freshSystem, seed));
   const fingerprint = (results: readonly SystemRun[]): string =>
-    results.map(({ run, says }) => `${run.traceHash} ${says}`).join("\n");
+    results.map(({ run, message }) => `${run.traceHash} ${message}`).join("\n");
   return fingerprint(first) !== fingerprint(second.toReversed());
 }
 

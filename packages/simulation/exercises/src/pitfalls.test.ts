@@ -46,10 +46,10 @@ it.each<[pitfall: string, says: RegExp, add: (counts: Counts, amount: number, ct
       counts.set(self, total);
     },
   ],
-])("gives the line and the correct Map syntax: %s", (_, says, add) => {
+])("gives the line and the correct Map syntax: %s", (_, message, add) => {
   expect(gradeOnce("count-offline", { add, merge })).toEqual({
     kind: "error",
-    says: expect.stringMatching(says) as string,
+    message: expect.stringMatching(message) as string,
     line: 7,
   });
 });
@@ -81,14 +81,14 @@ it("reports an unknown message type", () => {
   const pay = (_state: object, message: object, ctx: { reply(to: object, body: object): void }): void =>
     ctx.reply(message, { type: "ok", receipt: 1 });
   expect(gradeOnce("pay-once", { pay })).toMatchObject({
-    says: expect.stringContaining('type "ok"') as string,
+    message: expect.stringContaining('type "ok"') as string,
     line: 7,
   });
 });
 
 it("explains what a function must return", () => {
-  const says = '"mayShow" returned nothing. Return true or false.';
-  expect(gradeOnce("answer-before-question", { mayShow() {} })).toMatchObject({ kind: "error", says });
+  const message = '"mayShow" returned nothing. Return true or false.';
+  expect(gradeOnce("answer-before-question", { mayShow() {} })).toMatchObject({ kind: "error", message });
 });
 
 it("reports unbounded state growth early", () => {
@@ -96,6 +96,6 @@ it("reports unbounded state growth early", () => {
     void (state.tries ??= []).push(...Array.from({ length: 5_001 }, () => 1));
   expect(gradeOnce("pay-once", { pay })).toMatchObject({
     kind: "error",
-    says: '"tries" grows without bound in "pay": it has more than 5000 entries',
+    message: '"tries" grows without bound in "pay": it has more than 5000 entries',
   });
 });

@@ -30,7 +30,7 @@ export function explainMisusedCall(data: object, name: string, args: readonly un
   if (data instanceof Map && name === "get" && args.length > 1) {
     return `Map.get has no default argument. Use ??, as in get(name) ?? ${String(args[1])}`;
   }
-  return args.map((item) => explainNaN(`The argument to ${name}`, item)).find((says) => says !== undefined);
+  return args.map((item) => explainNaN(`The argument to ${name}`, item)).find((message) => message !== undefined);
 }
 
 /** Explains a value that's NaN or has a NaN field. */

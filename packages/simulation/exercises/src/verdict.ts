@@ -3,11 +3,11 @@ import type { SceneClock, SceneEvent, ScenePicture, ScenePlayback } from "@field
 
 /** The judge's verdict. Line numbers refer to the reader's code. */
 export type Verdict =
-  | { readonly kind: "error"; readonly says: string; readonly line?: number }
+  | { readonly kind: "error"; readonly message: string; readonly line?: number }
   | {
       readonly kind: "wrong";
       /** One sentence on what went wrong, from the clients' point of view if possible. */
-      readonly says: string;
+      readonly message: string;
       /** The decision by the reader's code that caused it. */
       readonly cause: string;
       /** The line to check first. */
@@ -33,7 +33,7 @@ export interface Landmark {
   /** In ms. */
   readonly at: number;
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A run of the reader's code, recorded for the scene player. */
@@ -58,13 +58,13 @@ export type FailingRun =
       readonly successes: readonly number[];
       /** The incident's start and end, in seconds. */
       readonly span?: { readonly from: number; readonly to: number; readonly label: string };
-      readonly steps: readonly { readonly title: string; readonly says: string }[];
+      readonly steps: readonly { readonly title: string; readonly description: string }[];
     };
 
 /** The cost of the reader's code compared with the reference solution, formatted for display. */
 export interface Comparison {
   /** A summary, such as "Your solution is faster." */
-  readonly says: string;
+  readonly message: string;
   readonly measures: readonly { readonly name: string; readonly yours: string; readonly handbook: string }[];
 }
 
@@ -87,14 +87,14 @@ export function toErrorVerdict(error: unknown, { lineOf }: JudgeOptions): Verdic
   // The innermost cause is closest to the bug.
   while (inner instanceof Error && inner.cause instanceof Error) inner = inner.cause;
   const line = inner instanceof Error ? lineOf?.(inner) : undefined;
-  const says = inner instanceof Error ? simplifyError(inner.message) : String(inner);
-  return { kind: "error", says, line };
+  const message = inner instanceof Error ? simplifyError(inner.message) : String(inner);
+  return { kind: "error", message, line };
 }
 
 /** Builds the verdict for code that keeps state where the judge can't reset it. */
 export const createGlobalStateVerdict = (stateField: string, reason: string): Verdict => ({
   kind: "error",
-  says: `A global variable kept its value between runs. Store it in "${stateField}": ${reason}`,
+  message: `A global variable kept its value between runs. Store it in "${stateField}": ${reason}`,
 });
 
 /** Exceptions have no codes, so messages from JavaScript and the engine are reworded by pattern. */

@@ -5,7 +5,7 @@ import { coin } from "./coin.fixture.ts";
 
 const valid: Claim = {
   id: "a-coin-lands-heads",
-  says: "A coin sometimes lands heads.",
+  description: "A coin sometimes lands heads.",
   experiment: coin,
   parameters: { heads: 50 },
   expect: violated("tails", { seeds: 100 }),
@@ -13,7 +13,7 @@ const valid: Claim = {
   control: {
     parameters: { heads: 0 },
     label: "Two tails",
-    says: "It never lands heads.",
+    description: "It never lands heads.",
     expect: holds("tails", { seeds: 100 }),
   },
   knobs: ["heads"],

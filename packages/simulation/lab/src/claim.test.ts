@@ -5,14 +5,14 @@ import { coin } from "./coin.fixture.ts";
 
 const valid: Claim = {
   id: "a-coin-lands-heads",
-  says: "A coin sometimes lands heads.",
+  description: "A coin sometimes lands heads.",
   experiment: coin,
   parameters: { heads: 50 },
   expect: violated("tails", { seeds: 100 }),
   control: {
     parameters: { heads: 0 },
     label: "Two tails",
-    says: "It never lands heads.",
+    description: "It never lands heads.",
     expect: holds("tails", { seeds: 100 }),
   },
   knobs: ["heads"],
@@ -28,11 +28,8 @@ it("accepts a valid claim with any kind of expectation", () => {
   expect(claim({ ...valid, expect: agrees("height", { ...prediction, within: 1 }), control }).id).toBe(valid.id);
 });
 
-it("accepts `description` for the claim and its control", () => {
-  const { says: description, ...rest } = valid;
-  const { says, ...control } = valid.control;
-  expect(claim({ ...rest, description, control: { ...control, description: says } })).toEqual(valid);
-  expect(() => claim(rest)).toThrow('needs a "description"');
+it("needs a description", () => {
+  expect(() => claim({ ...valid, description: undefined as never })).toThrow('needs a "description"');
 });
 
 it.each<[string, Partial<Claim>, string]>([

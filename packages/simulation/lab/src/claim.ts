@@ -1,5 +1,4 @@
-import { resolveAliases } from "@fieldbook/kernel/internal";
-import type { Aliased } from "@fieldbook/kernel/internal";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import { UserError } from "@fieldbook/kernel";
 import { validateClaimPage } from "./validate-claim-page.ts";
 import type { ClaimFigure, ClaimSlider } from "./claim-page.ts";
@@ -103,13 +102,13 @@ export interface Claim extends ClaimSide {
   /** Previous IDs, which keep working in links, editions, threads, and commands. */
   readonly formerly?: readonly string[];
   /** The statement under test. */
-  readonly says: string;
+  readonly description: string;
   readonly experiment: AnyExperiment;
   /** The same experiment with the mechanism removed or the condition changed, and the opposite expectation. */
   readonly control: ClaimSide & {
     readonly label: string;
     /** The control's result in one sentence. */
-    readonly says: string;
+    readonly description: string;
   };
   /** The parameters to list first, in order. */
   readonly knobs: readonly string[];
@@ -126,12 +125,7 @@ export interface Claim extends ClaimSide {
 }
 
 /** The input to `claim`, which fills in the defaults. */
-interface ClaimInput extends Omit<Claim, "knobs" | "says" | "control"> {
-  /** The statement under test. Required. */
-  readonly description?: string;
-  /** The older name for `description`. */
-  readonly says?: string;
-  readonly control: Aliased<Claim["control"], "says", "description">;
+interface ClaimInput extends Omit<Claim, "knobs"> {
   /** Default: the experiment's parameters, in order. */
   readonly knobs?: readonly string[];
 }
@@ -177,15 +171,17 @@ export function claim(input: ClaimInput): Claim {
     throw new ClaimError(`Claim "${input.id}": ${problem}`);
   };
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(input.id)) reject("an ID must be lowercase, with hyphens between words.");
-  const { experiment, knobs = Object.keys(experiment.parameters) } = input;
-  const aliases = { description: "says" };
-  const control = resolveAliases(input.control, aliases) as Claim["control"];
-  if ((input.description ?? input.says) === undefined) reject('it needs a "description": the statement under test.');
-  const definition: Claim = {
-    ...(resolveAliases(input, aliases) as Claim),
-    control,
-    knobs,
-  };
+  const { experiment, control, knobs = Object.keys(experiment.parameters) } = input;
+  for (const [name, side] of [
+    ["it", input],
+    ["its control", control],
+  ] as const) {
+    const problem = findRenamedField(side, { says: "description" });
+    if (problem !== undefined) reject(`${name} ${problem}.`);
+  }
+  // Claim files aren't always type-checked.
+  if (typeof input.description !== "string") reject('it needs a "description": the statement under test.');
+  const definition: Claim = { ...input, knobs };
   for (const side of [definition, control]) {
     try {
       const problem = experiment.validate(side.parameters);

@@ -11,7 +11,7 @@ export const coin = defineExperiment({
     heads: { kind: "number", label: "heads", unit: "%", min: 0, max: 100, default: 50, help: "How often." },
     unsure: { kind: "flag", label: "unsure", default: false, help: "Every tenth seed has no verdict." },
   },
-  properties: { tails: { says: "The coin lands tails." }, tossed: { says: "There was a toss." } },
+  properties: { tails: { description: "The coin lands tails." }, tossed: { description: "There was a toss." } },
   metrics: { height: { label: "height", unit: "cm", digits: 1 } },
   validate: ({ heads }) => (heads === 13 ? "13% is unlucky." : undefined),
   run(values, seed, propertyIds = ["tails", "tossed"]) {
@@ -21,9 +21,9 @@ export const coin = defineExperiment({
     const verdicts = {
       tails: {
         verdict: unknown ? ("unknown" as const) : heads ? ("violated" as const) : ("holds" as const),
-        says: "Observed.",
+        message: "Observed.",
       },
-      tossed: { verdict: "holds" as const, says: "Always." },
+      tossed: { verdict: "holds" as const, message: "Always." },
     };
     return {
       verdicts: Object.fromEntries(Object.entries(verdicts).filter(([name]) => propertyIds.includes(name))),
@@ -32,5 +32,5 @@ export const coin = defineExperiment({
       events: 1,
     };
   },
-  picture: () => ({ kind: "time-series", x: [], panels: [], spans: [], says: "Nothing to see." }),
+  picture: () => ({ kind: "time-series", x: [], panels: [], spans: [], description: "Nothing to see." }),
 });

@@ -12,13 +12,13 @@ const shared = {
   leavesOut: "",
   breaksWhen: "",
 } as const;
-const controlText = { label: "Bent", says: "It never lands heads." };
+const controlText = { label: "Bent", description: "It never lands heads." };
 
 it("stores the violation count and every metric with its interval, so the text can quote them", () => {
   const propertyClaim = claim({
     ...shared,
     id: "a-property",
-    says: "It sometimes lands heads.",
+    description: "It sometimes lands heads.",
     parameters: { heads: 50 },
     expect: violated("tails", { seeds: 100 }),
     control: { ...controlText, parameters: { heads: 0 }, expect: holds("tails", { seeds: 100 }) },
@@ -37,7 +37,7 @@ it("omits the violation count for a claim about a metric", () => {
   const metricClaim = claim({
     ...shared,
     id: "a-metric",
-    says: "It is 110 cm high.",
+    description: "It is 110 cm high.",
     parameters: {},
     expect: agrees("height", { ...prediction, within: 2 }),
     control: { ...controlText, parameters: { heads: 1 }, expect: differs("height", { ...prediction, by: 1 }) },

@@ -29,7 +29,7 @@ export interface SideEvidence {
   readonly parameters: AnyValues;
   readonly expect: Expectation;
   readonly met: boolean;
-  readonly says: string;
+  readonly message: string;
   readonly interval: Interval;
   /** The number of runs that violate the property. Absent if the expectation is about a metric. */
   readonly violated?: number;
@@ -45,7 +45,7 @@ export interface SideEvidence {
 
 export interface Evidence {
   readonly claim: string;
-  readonly says: string;
+  readonly description: string;
   readonly engine: EngineIdentity;
   /** The verification date, as YYYY-MM-DD. */
   readonly date: string;
@@ -64,7 +64,7 @@ export function sideEvidence(claim: Claim, side: ClaimSide, tally: Tally, checke
     parameters: completeValues(claim, side),
     expect,
     met: checked.met,
-    says: checked.says,
+    message: checked.message,
     interval: checked.interval,
     ...(violated === undefined ? {} : { violated }),
     metrics: Object.fromEntries(metrics),
@@ -95,7 +95,7 @@ export function isCurrent(evidence: Evidence, claim: Claim, engine: EngineIdenti
     canonicalize(stored.expect) === canonicalize(side.expect);
   return (
     evidence.claim === claim.id &&
-    evidence.says === claim.says &&
+    evidence.description === claim.description &&
     evidence.engine.digest === engine.digest &&
     matches(claim, evidence.sides.claim) &&
     matches(claim.control, evidence.sides.control)

@@ -1,4 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import type { ServiceGraph } from "@fieldbook/load";
 import type { AnyValues, ParameterSpecs, ValuesOf } from "./parameters.ts";
 import { fitParameters } from "./parameters.ts";
@@ -9,7 +10,7 @@ import type { Visualization } from "./visualization.ts";
 export interface PropertyVerdict {
   readonly verdict: "holds" | "violated" | "unknown";
   /** A one-sentence explanation, with numbers from this run. */
-  readonly says: string;
+  readonly message: string;
 }
 
 /** A run's result without its recording, small enough to keep for every seed. */
@@ -24,7 +25,7 @@ export interface RunResult {
 
 export interface PropertySpec {
   /** "Each read returns the latest completed write." */
-  readonly says: string;
+  readonly description: string;
 }
 
 export interface MetricSpec {
@@ -116,6 +117,13 @@ export class ExperimentError extends UserError {
  * URL or command line.
  */
 export function defineExperiment<const Specs extends ParameterSpecs>(definition: Experiment<Specs>): AnyExperiment {
+  const rejectOldName = (subject: string, part: object, current: string): void => {
+    const problem = findRenamedField(part, { says: current });
+    if (problem !== undefined) throw new ExperimentError(`Experiment "${definition.id}": ${subject} ${problem}.`);
+  };
+  for (const [id, property] of Object.entries(definition.properties ?? {})) {
+    rejectOldName(`property "${id}"`, property, "description");
+  }
   const check = (rawValues: AnyValues, seed: number): ValuesOf<Specs> => {
     if (!Number.isInteger(seed) || seed < 0 || seed > maxSeed) {
       throw new ExperimentError(`A seed must be an integer from 0 to ${maxSeed}; got ${seed}.`);
@@ -141,14 +149,21 @@ export function defineExperiment<const Specs extends ParameterSpecs>(definition:
     }),
     ...(graph && { graph: (values: AnyValues) => graph(parseValues(values)) }),
     validate: (rawValues: AnyValues) => definition.validate?.(fitParameters(definition.parameters, rawValues)),
-    run: (rawValues: AnyValues, seed: number, propertyIds?: readonly string[]) =>
-      definition.run(check(rawValues, seed), seed, propertyIds),
+    run(rawValues: AnyValues, seed: number, propertyIds?: readonly string[]) {
+      const result = definition.run(check(rawValues, seed), seed, propertyIds);
+      for (const [id, verdict] of Object.entries(result.verdicts)) {
+        rejectOldName(`the verdict on "${id}"`, verdict, "message");
+      }
+      return result;
+    },
     picture: (rawValues: AnyValues, seed: number, comparisonRun?: ComparisonRun<AnyValues>, property?: string) => {
       const comparison =
         comparisonRun === undefined
           ? undefined
           : { values: parseValues(comparisonRun.values), name: comparisonRun.name };
-      return definition.picture(check(rawValues, seed), seed, comparison, property);
+      const figure = definition.picture(check(rawValues, seed), seed, comparison, property);
+      rejectOldName("its figure", figure, "description");
+      return figure;
     },
   };
 }

@@ -11,7 +11,7 @@ describe("holds", () => {
   it("is met when every run holds", () => {
     expect(judge(coin, holds("tails", { seeds: 200 }), noViolations)).toMatchObject({
       met: true,
-      says: "held in all 200 runs (violated in at most 1.9% of runs, 95% confidence)",
+      message: "held in all 200 runs (violated in at most 1.9% of runs, 95% confidence)",
       shownSeed: 1,
     });
   });
@@ -19,8 +19,8 @@ describe("holds", () => {
     expect(judge(coin, holds("tails", { seeds: 200 }), tally({ heads: 1 }, 200)).met).toBe(false);
     const inconclusive = judge(coin, holds("tails", { seeds: 200 }), tally({ heads: 0, unsure: true }, 200));
     expect(inconclusive).toMatchObject({ met: false, shownSeed: 10 });
-    expect(inconclusive.says).toContain("held in 180 of 200 runs");
-    expect(inconclusive.says).toContain("unknown in 20");
+    expect(inconclusive.message).toContain("held in 180 of 200 runs");
+    expect(inconclusive.message).toContain("unknown in 20");
   });
   it("can't be met with too few runs", () => {
     expect(() => judge(coin, holds("tails", { seeds: 201 }), noViolations)).toThrow(/covers seeds 1 to 201/);
@@ -33,7 +33,7 @@ describe("violated", () => {
     const { violated: times } = results.properties["tails"]!;
     expect(judge(coin, violated("tails", { seeds: 1_000, atLeast: times }), results).met).toBe(true);
     expect(judge(coin, violated("tails", { seeds: 1_000, atLeast: times + 1 }), results).met).toBe(false);
-    expect(judge(coin, violated("tails", { seeds: 1_000 }), results).says).toMatch(
+    expect(judge(coin, violated("tails", { seeds: 1_000 }), results).message).toMatch(
       /^violated in \d+ of 1,000 runs \(4\d\.\d% to 5\d\.\d%\)$/,
     );
   });
@@ -48,7 +48,9 @@ describe("agrees and differs", () => {
   it("agrees with the true mean, within an interval that is narrow enough", () => {
     const checked = judge(coin, agrees("height", { ...makePrediction(110), within: 0.6 }), results);
     expect(checked.met).toBe(true);
-    expect(checked.says).toMatch(/^mean height 1\d\d\.\d cm \(.* 1,000 runs\); expected 110\.0 cm \(100 \+ 20\/2\)$/);
+    expect(checked.message).toMatch(
+      /^mean height 1\d\d\.\d cm \(.* 1,000 runs\); expected 110\.0 cm \(100 \+ 20\/2\)$/,
+    );
   });
   it("doesn't agree with a different value, or with too few samples", () => {
     expect(judge(coin, agrees("height", { ...makePrediction(111), within: 0.6 }), results).met).toBe(false);

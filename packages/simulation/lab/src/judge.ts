@@ -9,7 +9,7 @@ import { meanInterval, minRunsForInterval, shareInterval } from "./statistics.ts
 export interface ExpectationResult {
   readonly met: boolean;
   /** The observed result, whether or not it met the expectation: "violated in 101 of 2,000 runs (4.1% to 6.1%)". */
-  readonly says: string;
+  readonly message: string;
   /** The 95% interval of a property's violation rate, or the 99% interval of a metric's mean. */
   readonly interval: Interval;
   /** The first seed that violates the property, or 1. */
@@ -36,7 +36,7 @@ export function judge(experiment: AnyExperiment, expectation: Expectation, tally
   const met = expectation.kind === "holds" ? property.holds === tally.runs : property.violated >= expectation.atLeast;
   return {
     met,
-    says: description,
+    message: description,
     interval: shareInterval(property.violated, tally.runs),
     shownSeed: property.violatedSeeds[0] ?? property.unknownSeeds[0] ?? tally.firstSeed,
   };
@@ -74,7 +74,7 @@ function checkMetric(
   const relation = expectation.kind === "agrees" ? "expected" : "not";
   return {
     met,
-    says: `${describeMetric(experiment.metrics, tally, metric)}; ${relation} ${valueText} (${expectation.formula})`,
+    message: `${describeMetric(experiment.metrics, tally, metric)}; ${relation} ${valueText} (${expectation.formula})`,
     interval,
     shownSeed: tally.firstSeed,
   };

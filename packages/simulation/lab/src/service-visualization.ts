@@ -29,7 +29,7 @@ export interface ServiceGraphDiagram {
   readonly services: readonly DiagramService[];
   readonly calls: readonly DiagramCall[];
   /** The figure's text alternative. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A latency heat map with percentile lines. */
@@ -45,7 +45,7 @@ export interface HeatMapChart {
   /** One value per column, in ms, or null for a gap. */
   readonly lines: readonly { readonly label: string; readonly values: readonly (number | null)[] }[];
   readonly spans: readonly { readonly from: number; readonly to: number; readonly label: string }[];
-  readonly says: string;
+  readonly description: string;
 }
 
 /** An x-y plot with a closed form or published number as the reference, and measured points with intervals. */
@@ -67,5 +67,5 @@ export interface CurveChart {
   }[];
   /** Marks the page's current run on the plot. */
   readonly here?: number;
-  readonly says: string;
+  readonly description: string;
 }

@@ -63,11 +63,11 @@ export function testSystem(system: System, options: TestOptions = {}): void {
   const { result } = shrinkSmallest(system, settings, found, { budget });
   const { lines, needed, control } = tellStory(system, result);
   const timeline = lines.map(
-    ({ time, where: node, says: message }) =>
+    ({ time, where: node, description: message }) =>
       `${(time / 1_000).toFixed(1).padStart(9)} ms  ${node.padEnd(3)} ${message}`,
   );
   const text = [
-    `${result.property ?? "error"}: ${result.says}`,
+    `${result.property ?? "error"}: ${result.message}`,
     "",
     ...timeline,
     ...(needed.length > 0 ? ["", "Why each part is needed:", ...needed.map((item) => `  ${item}`)] : []),

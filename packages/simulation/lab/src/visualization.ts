@@ -68,7 +68,7 @@ export interface DiagramFault {
   /** A few words: "loss 30%", "crash n2". */
   readonly label: string;
   /** The full description, such as "crash of n2 from 12.0 ms to 40.0 ms". */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A node's state from `at` until the lane's next entry. Entries are in time order. */
@@ -96,7 +96,7 @@ export interface SpaceTimeDiagram {
   /** An explanation of the conflicting operations, if any. */
   readonly contradiction?: string;
   /** The figure's text alternative. */
-  readonly says: string;
+  readonly description: string;
   /** A comparison run, drawn alongside on the same time scale. */
   readonly alongside?: SpaceTimeDiagram;
   /** When the two runs diverge. */
@@ -122,7 +122,7 @@ export interface TimeSeriesChart {
   }[];
   /** Shaded spans, in seconds: "capacity dips to 40 requests/s". */
   readonly spans: readonly { readonly from: number; readonly to: number; readonly label: string }[];
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Downtime per component, one row each, with the whole service last. */
@@ -138,7 +138,7 @@ export interface OutageChart {
     /** Formatted availability, such as "99.91%". */
     readonly up: string;
   }[];
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A service graph run: topology, time series, latencies, and differences from the control. */
@@ -160,7 +160,7 @@ export interface ServiceDashboard {
         }[];
       }
     | undefined;
-  readonly says: string;
+  readonly description: string;
 }
 
 export type Visualization = SpaceTimeDiagram | TimeSeriesChart | OutageChart | ServiceDashboard | CurveChart;

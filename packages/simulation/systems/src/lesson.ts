@@ -14,7 +14,7 @@ export interface ItemView {
 /** A node's appearance at one point in time. */
 export interface NodeView {
   /** A short label, such as "leader, term 2". */
-  readonly says?: string;
+  readonly description?: string;
   /** The color index: a term, epoch, or side. 0 or undefined is gray. Also show the number as text somewhere. */
   readonly tone?: number;
   /** Whether the node is the leader. Drawn filled. */
@@ -53,7 +53,7 @@ export interface LessonStep {
   readonly at: Microseconds;
   readonly title: string;
   /** Two sentences. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A bug and its impact on a client. What the client saw comes from the run. */
@@ -65,16 +65,16 @@ export interface LessonBug {
   /** A short name for the bug. */
   readonly title: string;
   /** The impact, in one sentence. */
-  readonly harm: string;
+  readonly impact: string;
   /** A two-sentence summary of the run. */
-  readonly says: string;
+  readonly description: string;
   /** A real occurrence of the bug. Only cite sources you've read. */
-  readonly seen?: { readonly says: string; readonly url: string };
+  readonly seen?: { readonly description: string; readonly url: string };
   readonly scene: Scene;
 }
 
 /** A label shown next to a node when the scene ends: a response to a client, or the damage that followed. */
-export type ViolationNote = { readonly says: string } & (
+export type ViolationNote = { readonly description: string } & (
   | {
       /** The node, by its index. */
       readonly node: number;
@@ -87,7 +87,7 @@ export type ViolationNote = { readonly says: string } & (
 
 /** Formats a note for display outside the figure. */
 export const inWords = (note: ViolationNote): string =>
-  "who" in note ? `${note.who} ${note.node + 1} ${note.says}` : note.says;
+  "who" in note ? `${note.who} ${note.node + 1} ${note.description}` : note.description;
 
 /** A walkthrough of one recorded run of a protocol, followed by its bugs. */
 export interface Lesson {

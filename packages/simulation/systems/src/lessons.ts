@@ -37,12 +37,12 @@ export interface SystemPurpose {
 
 /** The groups, in display order. */
 export const systemGroups = [
-  { id: "consensus", title: "Consensus", says: "Several servers agree on a decision, and it's final." },
-  { id: "replication", title: "Replication", says: "The same data on several machines." },
-  { id: "transactions", title: "Transactions", says: "Several changes that succeed or fail together." },
-  { id: "membership", title: "Membership", says: "Which nodes are alive, and which may act." },
-  { id: "merging", title: "Merging", says: "Every replica accepts writes, and all converge to the same state." },
-  { id: "ordering", title: "Ordering", says: "What happened before what." },
+  { id: "consensus", title: "Consensus", description: "Several servers agree on a decision, and it's final." },
+  { id: "replication", title: "Replication", description: "The same data on several machines." },
+  { id: "transactions", title: "Transactions", description: "Several changes that succeed or fail together." },
+  { id: "membership", title: "Membership", description: "Which nodes are alive, and which may act." },
+  { id: "merging", title: "Merging", description: "Every replica accepts writes, and all converge to the same state." },
+  { id: "ordering", title: "Ordering", description: "What happened before what." },
 ] as const;
 
 const consensus = { group: "consensus", chapter: "physics/consensus" } as const;

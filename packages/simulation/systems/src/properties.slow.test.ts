@@ -28,7 +28,7 @@ it.each(systems.map((system) => [system.id, system] as const))(
     const recordViolations = ({ verdicts }: SystemRun): void => {
       for (const [id, { verdict }] of Object.entries(verdicts)) if (verdict === "violated") missing.delete(id);
     };
-    for (const [mutant, scene] of Object.entries(system.harm)) {
+    for (const [mutant, scene] of Object.entries(system.counterexamples)) {
       if (missing.size > 0)
         recordViolations(system.run(planScene(system, scene, mutant), scene.seed ?? 1, { judge: [...missing] }));
     }

@@ -105,7 +105,7 @@ export function checkInvariant<State>(
   for (const [time, [first, ...others]] of views.entries()) {
     const node = { ...first!, state: Object.assign(state as object, first!.state) as State };
     const found = watch(node, [node, ...others], milliseconds(time)) ?? "";
-    violation ||= typeof found === "string" ? found : found.says;
+    violation ||= typeof found === "string" ? found : found.message;
   }
   return violation;
 }
@@ -114,7 +114,7 @@ export function checkInvariant<State>(
 export function checkFinishedRun<State>(property: Property<State>, outcome: FinishedRun<State>): string {
   if (!("judge" in property)) throw new TypeError(`${property.id} has no judge function.`);
   const finding = property.judge(outcome, true);
-  return finding.verdict === "violated" ? finding.says : "";
+  return finding.verdict === "violated" ? finding.message : "";
 }
 
 /** Returns a copy of the run with one node's state changed. */

@@ -4,7 +4,9 @@ import { expect, it } from "vitest";
 import { systems } from "./systems.ts";
 
 const cases = systems.flatMap((system) =>
-  Object.entries(system.harm).map(([mutant, scene]) => [`${system.id} ${mutant}`, system, mutant, scene] as const),
+  Object.entries(system.counterexamples).map(
+    ([mutant, scene]) => [`${system.id} ${mutant}`, system, mutant, scene] as const,
+  ),
 );
 
 /** Formats the client history, one line per operation. */
@@ -22,14 +24,14 @@ it.each(cases)("%s causes a violation in its scripted run, and the correct syste
   const { mutant: _, ...correct } = planScene(system, scene, mutant);
   const { seed = 1 } = scene;
   const mutantRun = system.run({ ...correct, mutant, pastSteps: true }, seed);
-  const { verdict, property, says } = mutantRun;
+  const { verdict, property, message } = mutantRun;
   expect(verdict, `The scripted run for ${mutant} causes no violation:\n${formatHistory(mutantRun)}\nThe verdict`).toBe(
     "violated",
   );
   const kind = system.properties.find(({ id }) => id === property)?.kind;
-  const stepMessage = `The scripted run for ${mutant} violates a step property, but no client is affected: ${says}`;
+  const stepMessage = `The scripted run for ${mutant} violates a step property, but no client is affected: ${message}`;
   expect(kind, `${stepMessage}\n${formatHistory(mutantRun)}\nThe kind of "${property}"`).toBe("outcome");
   const control = system.run(correct, seed);
-  const controlMessage = `The correct system fails in the scripted run for ${mutant}: ${control.says}`;
+  const controlMessage = `The correct system fails in the scripted run for ${mutant}: ${control.message}`;
   expect(control.verdict, `${controlMessage}\n${formatHistory(control)}\nThe verdict`).toBe("holds");
 });

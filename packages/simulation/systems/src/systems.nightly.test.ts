@@ -34,8 +34,8 @@ describe.each(systems.map((system) => [system.id, system] as const))("%s", (_id,
 
   it(`passes swarm testing, with deterministic handlers`, { timeout: 60_000 }, () => {
     for (let seed = 1; seed <= runs; seed += 1) {
-      const { verdict, property, says } = run(seed);
-      expect({ seed, verdict, property, says }).toMatchObject({ verdict: "holds" });
+      const { verdict, property, message } = run(seed);
+      expect({ seed, verdict, property, message }).toMatchObject({ verdict: "holds" });
     }
   });
 
@@ -51,8 +51,8 @@ describe.each(systems.map((system) => [system.id, system] as const))("%s", (_id,
 
   it("has at least two mutants, each with a note on where the bug has been seen", () => {
     expect(system.mutants.length).toBeGreaterThanOrEqual(2);
-    for (const { says, seen } of system.mutants) {
-      expect(says).toMatch(/\.$/);
+    for (const { description, seen } of system.mutants) {
+      expect(description).toMatch(/\.$/);
       expect(seen.length).toBeGreaterThan(10);
     }
   });
@@ -64,7 +64,7 @@ describe.each(systems.map((system) => [system.id, system] as const))("%s", (_id,
 
   it("cites its paper and states what it leaves out", () => {
     expect(system.source).toMatch(/\d{4}/);
-    expect(system.says).toMatch(/\.$/);
+    expect(system.description).toMatch(/\.$/);
     expect(system.leavesOut).toMatch(/\.$/);
   });
 });

@@ -62,11 +62,11 @@ function describe(experiment: AnyExperiment, { name }: RunRequest, { properties,
     const verdict = `${formatVerdict(summarizeRuns(tally))}: ${property}, violated in ${count(violated)} of ${count(runs)} runs${undecided}`;
     const first = violatedSeeds[0] ?? unknownSeeds[0];
     if (first === undefined) return [verdict];
-    const { says } = experiment.run({}, first, [property]).verdicts[property]!;
+    const { message } = experiment.run({}, first, [property]).verdicts[property]!;
     const others = violatedSeeds.length > 1 ? [`  Other failing seeds: ${violatedSeeds.slice(1).join(", ")}`] : [];
     return [
       verdict,
-      `  Seed ${first}: ${says}`,
+      `  Seed ${first}: ${message}`,
       ...others,
       "",
       `To reproduce it: fieldbook run ${name} --seed ${first}`,

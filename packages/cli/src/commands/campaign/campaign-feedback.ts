@@ -30,14 +30,15 @@ export function searchByFeedback(
   const { found, ...rest } = searchWithFeedback(system, settings, from, runs);
   const verdict = summarizeRuns({ violated: found === undefined ? 0 : 1, unknown: rest.unknown });
   if (json) {
-    const violation = found === undefined ? undefined : { run: rest.runs, property: found.property, says: found.says };
+    const violation =
+      found === undefined ? undefined : { run: rest.runs, property: found.property, message: found.message };
     terminal.out(`${JSON.stringify({ system: system.id, verdict, found: violation, ...rest }, null, 2)}\n`);
   } else {
     const undecided = rest.unknown > 0 ? `, unknown in ${count(rest.unknown)}` : "";
     const finding =
       found === undefined
         ? `${formatVerdict(verdict)}: no violations in ${count(rest.runs)} runs${undecided}`
-        : `${formatVerdict("violated")} in run ${count(rest.runs)}: ${found.property}. ${found.says}`;
+        : `${formatVerdict("violated")} in run ${count(rest.runs)}: ${found.property}. ${found.message}`;
     const coverage =
       rest.situations === 0
         ? "The search has no coverage feedback, because this system's nodes don't define a `view`."

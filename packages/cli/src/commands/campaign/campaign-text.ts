@@ -29,7 +29,7 @@ export function describeTally({ system, settings, seeds, rerunArgs }: CampaignRe
     `${formatVerdict(verdict)}${tally.violated > 0 ? "" : ": violated"} in ${count(tally.violated)} of ` +
       `${count(tally.runs)} runs${unknown}; ${count(tally.events)} events`,
     ...describeViolations(loadedSystem, settings, tally),
-    ...(firstUnknown === undefined ? [] : [`  seed ${firstUnknown.seed} has no verdict. ${firstUnknown.says}`]),
+    ...(firstUnknown === undefined ? [] : [`  seed ${firstUnknown.seed} has no verdict. ${firstUnknown.message}`]),
     ...(tally.runs < seeds ? describeStop(tally.firstSeed + tally.runs, seeds - tally.runs) : []),
     "",
     ...describeRecovery(tally),
@@ -57,11 +57,11 @@ function describeViolations(
 ): string[] {
   const groups = groupBy(violations, ({ seed, property, kind }) => (property === errorProperty ? kind : seed));
   const lines = [...groups.values()].map((group) => {
-    const { seed, property, kind, says } = group[0]!;
+    const { seed, property, kind, message } = group[0]!;
     const seeds = `${group.length === 1 ? "seed" : "seeds"} ${group.map((item) => String(item.seed)).join(", ")}`;
     const isError = system !== undefined && property === errorProperty && kind !== endless;
     const error = isError ? runSystem(system, { ...settings, seed }).run.alarm?.error : undefined;
-    return `  ${seeds}: ${property}. ${says}${placeOf(error)}`;
+    return `  ${seeds}: ${property}. ${message}${placeOf(error)}`;
   });
   const unlisted = endlessSeeds.filter((seed) => violations.every((violation) => violation.seed !== seed));
   return unlisted.length === 0 ? lines : [...lines, `  Runs that didn't finish: seeds ${unlisted.join(", ")}`];

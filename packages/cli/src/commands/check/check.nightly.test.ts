@@ -37,7 +37,7 @@ it("reports the same results and errors with --memory, and stops if the history 
   const { code, text } = await check(path, "--memory", "1", "--json");
   expect([code, JSON.parse(text)]).toMatchObject([
     2,
-    { verdict: "unknown", says: expect.stringContaining("memory limit of 1 MB") as string },
+    { verdict: "unknown", message: expect.stringContaining("memory limit of 1 MB") as string },
   ]);
 });
 

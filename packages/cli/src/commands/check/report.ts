@@ -21,19 +21,19 @@ function formatLocation({ lines }: RecordedHistory, index: number): string {
 const formatLabel = (verdict: HistoryVerdict["verdict"]["verdict"]): string =>
   formatVerdict(verdict).replace(/[a-z]/, (char) => char.toUpperCase());
 
-function formatUnknown(says: string): string {
-  const limit = /^No verdict.*?(time limit|memory limit|limit of)/.exec(says)?.[1];
+function formatUnknown(message: string): string {
+  const limit = /^No verdict.*?(time limit|memory limit|limit of)/.exec(message)?.[1];
   const option = limit === "time limit" ? "--timeout" : limit === "memory limit" ? "--memory" : "--max-steps";
-  return `${formatLabel("unknown")}: ${says}${limit === undefined ? "" : ` Raise ${option} to search further.`}`;
+  return `${formatLabel("unknown")}: ${message}${limit === undefined ? "" : ` Raise ${option} to search further.`}`;
 }
 
 /** Formats the report for a check that was stopped before it had any results. */
 export function formatStopped(
   { file, model, json }: { readonly file: string; readonly model?: string; readonly json?: true },
-  says: string,
+  message: string,
 ): string {
-  if (json === true) return `${JSON.stringify({ file, model, warnings: [], verdict: "unknown", says }, null, 2)}\n`;
-  return `${file}\n${formatUnknown(says)}\n`;
+  if (json === true) return `${JSON.stringify({ file, model, warnings: [], verdict: "unknown", message }, null, 2)}\n`;
+  return `${file}\n${formatUnknown(message)}\n`;
 }
 
 export function formatText(file: string, historyVerdict: HistoryVerdict): string {
@@ -47,10 +47,10 @@ export function formatText(file: string, historyVerdict: HistoryVerdict): string
     const detail = "steps" in verdict ? `. Found a valid order in ${pluralize(verdict.steps, "step")}` : "";
     lines.push(`${formatLabel("holds")}: ${labels[0]}${detail}.`);
   } else if (verdict.verdict === "unknown") {
-    lines.push(formatUnknown(withNames(verdict.says)));
+    lines.push(formatUnknown(withNames(verdict.message)));
   } else {
-    const { says, operations, anomaly } = verdict.contradiction;
-    lines.push(`${formatLabel("violated")}: ${labels[1] === undefined ? "" : `${labels[1]}. `}${withNames(says)}`);
+    const { says: message, operations, anomaly } = verdict.contradiction;
+    lines.push(`${formatLabel("violated")}: ${labels[1] === undefined ? "" : `${labels[1]}. `}${withNames(message)}`);
     const describe = (index: number, position: number): string => {
       const operation = history[index]!;
       const client = names.get(operation.process) ?? `process ${operation.process}`;
@@ -86,7 +86,7 @@ export function formatJson(file: string, historyVerdict: HistoryVerdict): string
     weakest: transactions.weakest,
     anomalies: transactions.anomalies.map((anomaly) => ({
       name: nameAnomaly(anomaly),
-      says: explainAnomaly(history, anomaly),
+      message: explainAnomaly(history, anomaly),
       operations: anomaly.transactions,
     })),
   };
@@ -94,9 +94,9 @@ export function formatJson(file: string, historyVerdict: HistoryVerdict): string
   const format = (fields: object): string =>
     `${JSON.stringify({ ...header, verdict: verdict.verdict, ...steps, ...fields, ...levels }, null, 2)}\n`;
   if (verdict.verdict === "holds") return format("order" in verdict ? { order: verdict.order } : {});
-  if (verdict.verdict === "unknown") return format({ says: verdict.says });
-  const { says, operations, anomaly } = verdict.contradiction;
+  if (verdict.verdict === "unknown") return format({ message: verdict.message });
+  const { says: message, operations, anomaly } = verdict.contradiction;
   const cause = chosen && likelyCause(history, chosen.model, verdict.contradiction);
-  const likely = cause && { says: cause.says, operations: cause.operations.map(toJson) };
-  return format({ says, anomaly, contradiction: operations.map(toJson), likelyCause: likely });
+  const likely = cause && { message: cause.says, operations: cause.operations.map(toJson) };
+  return format({ message, anomaly, contradiction: operations.map(toJson), likelyCause: likely });
 }

@@ -31,7 +31,7 @@ function formatService(service: ServiceReport, report: DeliveryReport): string {
     "",
     ...describeMetrics(service).flatMap((sentence) => wrapText(sentence, lineLength, "  ")),
     ...(service.warnings.length === 0 ? [] : ["", "  Limitations"]),
-    ...service.warnings.flatMap(({ says }) => formatBullet(says)),
+    ...service.warnings.flatMap(({ message }) => formatBullet(message)),
     ...buildTables(service, report).flatMap(({ header, rows }) => [
       "",
       ...formatTable(header, rows).map((line) => `  ${line}`),

@@ -21,7 +21,7 @@ function formatService(service: ServiceReport, report: DeliveryReport): readonly
   return [
     `## ${escapeMarkdown(formatReportTitle(service, report))}`,
     list(describeMetrics(service)),
-    ...(service.warnings.length === 0 ? [] : ["Limitations:", list(service.warnings.map(({ says }) => says))]),
+    ...(service.warnings.length === 0 ? [] : ["Limitations:", list(service.warnings.map(({ message }) => message))]),
     ...buildTables(service, report).map(formatMarkdownTable),
   ];
 }
@@ -87,7 +87,7 @@ export function formatJson(report: DeliveryReport): string {
     input: report.input,
     tagPatterns: report.tagPatterns,
     neverOut: notDeployed,
-    toLookAt: problems.map(({ location, says }) => ({ ...location, says })),
+    toLookAt: problems.map(({ location, message }) => ({ ...location, message })),
   };
   return `${JSON.stringify(data, null, 2)}\n`;
 }

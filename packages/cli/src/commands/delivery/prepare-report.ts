@@ -169,14 +169,14 @@ function buildServiceReport(
   // If no commit is known, it's the wrong repository, and a single warning says so.
   if (deployments.some(({ isKnown }) => isKnown)) {
     for (const { location, commit } of unknown) {
-      const says = `the repository has no commit "${commit ?? ""}". The deployment counts, but its changes are attributed to the next one`;
-      problems.push({ location, says });
+      const message = `the repository has no commit "${commit ?? ""}". The deployment counts, but its changes are attributed to the next one`;
+      problems.push({ location, message });
     }
   }
   for (const { location, causedBy } of measured.attribution.unknownCauses) {
     problems.push({
       location,
-      says: `there's no deployment "${causedBy!}", so the incident is attributed by timestamp`,
+      message: `there's no deployment "${causedBy!}", so the incident is attributed by timestamp`,
     });
   }
   return { name, measured, warnings: collectWarnings(service, measured, origin) };

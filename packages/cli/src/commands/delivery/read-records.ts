@@ -82,12 +82,12 @@ function listEnvironmentNotes(
     const { location } = list[0]!;
     const count = formatCount(list.length, "deployment");
     if (environment === undefined)
-      return isIncluded(list[0]!) ? [] : { location, says: `excluded ${count} with no environment` };
+      return isIncluded(list[0]!) ? [] : { location, message: `excluded ${count} with no environment` };
     if (!isIncluded(list[0]!))
-      return { location, says: `excluded ${count} to "${environment}", which isn't production` };
+      return { location, message: `excluded ${count} to "${environment}", which isn't production` };
     return isProduction(environment)
       ? []
-      : { location, says: `"${environment}" is the only environment, so it's treated as production` };
+      : { location, message: `"${environment}" is the only environment, so it's treated as production` };
   });
 }
 
@@ -139,15 +139,15 @@ function partitionIncidents(
         .slice(0, 1)
         .map(({ location, service = "" }) => ({
           location,
-          says: `no incident names the service "${services[0]!}", so all of them are counted for it, including those for "${service}"`,
+          message: `no incident names the service "${services[0]!}", so all of them are counted for it, including those for "${service}"`,
         })),
       ...withoutService.map(({ location }) => ({
         location,
-        says: "the incident has no service, so it isn't counted",
+        message: "the incident has no service, so it isn't counted",
       })),
       ...unmatched.map(({ location, service = "" }) => ({
         location,
-        says: `no deployment belongs to the service "${service}", so the incident isn't counted. If the service has another name, add --service-names "${service}=${guessService(service, services)}"`,
+        message: `no deployment belongs to the service "${service}", so the incident isn't counted. If the service has another name, add --service-names "${service}=${guessService(service, services)}"`,
       })),
     ],
     unmatched: unmatched.length,
@@ -167,7 +167,7 @@ function detachFromOtherEnvironments(
     incidents: incidents.map((incident) => (isElsewhere(incident) ? { ...incident, causedBy: "none" } : incident)),
     problems: incidents.filter(isElsewhere).map(({ location, causedBy }) => ({
       location,
-      says: `its cause "${causedBy!}" was deployed to another environment, so no deployment here is blamed for it`,
+      message: `its cause "${causedBy!}" was deployed to another environment, so no deployment here is blamed for it`,
     })),
   };
 }
@@ -179,7 +179,7 @@ function withoutFuture<Entry extends { readonly at: number; readonly location: R
   const tomorrow = Date.now() + msPerDay;
   const problems = records
     .filter(({ at }) => at > tomorrow)
-    .map(({ at, location }) => ({ location, says: `it's dated in the future, ${formatDate(at)}` }));
+    .map(({ at, location }) => ({ location, message: `it's dated in the future, ${formatDate(at)}` }));
   return { past: records.filter(({ at }) => at <= tomorrow), problems };
 }
 

@@ -40,7 +40,8 @@ function formatLocation({ path, line, record }: FileLocation): string {
   return record === undefined ? `${path}:${line}` : `${path}, record ${record}`;
 }
 
-export const formatProblem = ({ location, says }: RecordProblem): string => `${formatLocation(location)}: ${says}.`;
+export const formatProblem = ({ location, message }: RecordProblem): string =>
+  `${formatLocation(location)}: ${message}.`;
 
 /** A failed deployment, and the record that shows it failed. */
 export interface FailedDeployment {

@@ -140,7 +140,7 @@ interface Report {
     readonly failedDeploymentRecoveryTime: { readonly medianSeconds: number } | null;
   }[];
   readonly neverOut?: number;
-  readonly toLookAt?: readonly { readonly says: string }[];
+  readonly toLookAt?: readonly { readonly message: string }[];
 }
 
 async function measure(deploys: string, ...args: readonly string[]) {
@@ -154,7 +154,7 @@ async function measure(deploys: string, ...args: readonly string[]) {
     live: service?.deploymentFrequency.deployments,
     recovery: service?.failedDeploymentRecoveryTime?.medianSeconds,
     neverOut,
-    notes: toLookAt.map(({ says }) => says).join("\n"),
+    notes: toLookAt.map(({ message }) => message).join("\n"),
   };
 }
 

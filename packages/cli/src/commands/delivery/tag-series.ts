@@ -91,6 +91,6 @@ export function listPoolingWarnings(releases: readonly Tag[], patterns: readonly
   const groups = groupBySeries(releases);
   if (groups.length <= patterns.length || marksSameCommits(groups)) return [];
   const examples = groups.slice(0, 5).map((group) => group.at(-1)!.name);
-  const says = `--tags matches ${groups.length} series (such as ${examples.join(", ")}), which all count as releases of one service.`;
-  return [{ id: "pooled-tags", says }];
+  const message = `--tags matches ${groups.length} series (such as ${examples.join(", ")}), which all count as releases of one service.`;
+  return [{ id: "pooled-tags", message }];
 }

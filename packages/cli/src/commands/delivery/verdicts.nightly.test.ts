@@ -43,7 +43,7 @@ interface Report {
     readonly deploymentReworkRate: { readonly repaired: { readonly hits: number } };
     readonly cautions: readonly { readonly id: string }[];
   }[];
-  readonly toLookAt: readonly { readonly says: string }[];
+  readonly toLookAt: readonly { readonly message: string }[];
 }
 
 async function measure({ repo, hashes }: ReturnType<typeof createSixCommitRepo>, record: (day: number) => object) {
@@ -63,7 +63,7 @@ async function measure({ repo, hashes }: ReturnType<typeof createSixCommitRepo>,
     ...service,
     services,
     cautions: service.cautions.map(({ id }) => id),
-    notes: toLookAt.map(({ says }) => says).join("\n"),
+    notes: toLookAt.map(({ message }) => message).join("\n"),
   };
 }
 

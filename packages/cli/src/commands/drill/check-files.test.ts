@@ -11,7 +11,7 @@ const drill = `
 drill: The shop is down.
 graph: shop.yaml
 customers: people
-rings: 2 min
+pagedAt: 2 min
 ends: 12 min
 faults:
   fault: { errors: shop, share: 100 %, at: 1 min, for: 1 h }
@@ -20,10 +20,10 @@ actions:
 ${action("clean", "{ end: fault }")}
 ${action("move", "{ end: fault, after: 1 min }")}
 ${action("pray", "{ no-retries: shop }")}
-question: { asks: Why?, answers: [{ says: Dust, right: true, reply: Right. }, { says: Rain, reply: No. }] }
+question: { text: Why?, answers: [{ text: Dust, correct: true, reply: Right. }, { text: Rain, reply: No. }] }
 story: There was dust.
 whyTonight: It collected.
-clue: { look: services, says: Everything is failing. }
+clue: { look: services, description: Everything is failing. }
 leavesOut: Rain.
 chapter: operate/on-call-incidents
 `;

@@ -122,7 +122,10 @@ function describe(result: DrillResult, seeds: number): string {
     .filter(isListed)
     .map(({ plan, impact, ends }) => [describePlan(drill, plan), String(impact), ends ? "yes" : "no"]);
   const unstable = `The outcome changes with ${seeds - same} of ${seeds} seeds. Make the effects larger.`;
-  const messages = [...problems.map(({ says, hint }) => `${says} ${hint}`), ...(same === seeds ? [] : [unstable])];
+  const messages = [
+    ...problems.map(({ message, hint }) => `${message} ${hint}`),
+    ...(same === seeds ? [] : [unstable]),
+  ];
   const verdict =
     messages.length === 0
       ? `✓ Fair: tried ${results.length} plans${seeds === 1 ? "" : `, with the same outcome for all ${seeds} seeds`}`

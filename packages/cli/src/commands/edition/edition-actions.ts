@@ -146,7 +146,7 @@ export async function verify(editionDir: string, options: VerifyOptions, termina
       : sides.claim.met
         ? "= no difference  "
         : "✕ doesn't hold   ";
-    terminal.out(`${label} ${claim.id}\n    claim:   ${sides.claim.says}\n    control: ${sides.control.says}\n`);
+    terminal.out(`${label} ${claim.id}\n    claim:   ${sides.claim.message}\n    control: ${sides.control.message}\n`);
   });
   terminal.out(`\n${passed} of ${claims.length} claims hold with the numbers in ${book.edition.title}.\n`);
 }

@@ -22,7 +22,7 @@ describe("a claim generated from a system", () => {
     expect(template).toMatchObject({
       parameters: { mistake: "half-elects" },
       expect: { kind: "violated", property: "election-safety" },
-      says: expect.stringContaining("In some runs, two leaders were elected in the same term.") as string,
+      description: expect.stringContaining("In some runs, two leaders were elected in the same term.") as string,
       control: { parameters: { mistake: "none" }, expect: { kind: "holds", property: "election-safety" } },
       figure: { kind: "runs", runs: 100 },
       slider: { parameter: "strength" },
@@ -37,7 +37,7 @@ describe("a claim generated from a system", () => {
 
   it("shows a single run if violations are rare", () => {
     expect(checkClaim(findTemplate("single-decree-paxos/acceptance-not-durable", []))).toMatchObject({
-      says: expect.stringContaining("the bug caused a violation.") as string,
+      description: expect.stringContaining("the bug caused a violation.") as string,
       figure: { kind: "operations" },
     });
   });
@@ -47,7 +47,7 @@ describe("a claim generated from a system", () => {
     expect(template).toMatchObject({
       parameters: { mistake: "vote-not-durable" },
       expect: { kind: "violated", property: "linearizable", seeds: 1 },
-      says: expect.stringContaining("a client got an incorrect result.") as string,
+      description: expect.stringContaining("a client got an incorrect result.") as string,
       control: { expect: { kind: "holds", property: "linearizable", seeds: 1 } },
       figure: { kind: "operations" },
     });
@@ -56,7 +56,7 @@ describe("a claim generated from a system", () => {
   it("shows the whole run if no response was incorrect", () => {
     expect(checkClaim(findTemplate("swim/nobody-else-is-asked", []))).toMatchObject({
       expect: { kind: "violated", property: "recovers" },
-      says: expect.stringContaining("the system didn't recover after the faults ended.") as string,
+      description: expect.stringContaining("the system didn't recover after the faults ended.") as string,
       figure: { kind: "picture" },
     });
   });

@@ -60,7 +60,7 @@ function buildSystemTemplate(system: System, experiment: AnyExperiment, mutantId
   for (const mutant of mutants) {
     const violation = findViolation(system, experiment, mutant.id);
     if (violation !== undefined) return buildMutantClaim(system, experiment, mutant, violation);
-    const scene = system.harm[mutant.id];
+    const scene = system.counterexamples[mutant.id];
     const scripted = scene === undefined ? undefined : buildScriptedTemplate(system, mutant, scene);
     if (scripted !== undefined) return scripted;
   }
@@ -69,11 +69,12 @@ function buildSystemTemplate(system: System, experiment: AnyExperiment, mutantId
 
 /** Lists the mutants that would work as a template and explains how to proceed with this one. */
 function describeNoViolation(system: System, experiment: AnyExperiment, mutantId: string | undefined): string {
-  const { id, mutants, harm } = system;
+  const { id, mutants, counterexamples } = system;
   if (mutantId === undefined) return `The system "${id}" has no mutant that affected a client or an operator.`;
   const others = mutants.filter(
     (mutant) =>
-      mutant.id !== mutantId && (harm[mutant.id] ?? findViolation(system, experiment, mutant.id)) !== undefined,
+      mutant.id !== mutantId &&
+      (counterexamples[mutant.id] ?? findViolation(system, experiment, mutant.id)) !== undefined,
   );
   return (
     `The mutant "${mutantId}" didn't affect a client or an operator in ${maxSeeds} runs of "${id}". ` +
@@ -94,7 +95,7 @@ interface FoundViolation {
 function buildMutantClaim(
   system: System,
   experiment: AnyExperiment,
-  { id: mutantId, says: bugDescription }: System["mutants"][number],
+  { id: mutantId, description: bugDescription }: System["mutants"][number],
   { property, seed }: FoundViolation,
 ): Claim {
   const seeds = Math.max(minSeeds, 2 * seed);
@@ -104,14 +105,14 @@ function buildMutantClaim(
   const isRare = seed > figureRuns;
   return {
     id: `${system.id}-${mutantId}`,
-    says: `${bugDescription} In some runs, ${impact}.`,
+    description: `${bugDescription} In some runs, ${impact}.`,
     experiment,
     parameters: { mistake: mutantId },
     expect: violated(property, { seeds }),
     label: "With the bug",
     control: {
       label: "Without the bug",
-      says: system.properties.find((candidate) => candidate.id === property)!.says,
+      description: system.properties.find((candidate) => candidate.id === property)!.description,
       parameters: { mistake: "none" },
       expect: holds(property, { seeds }),
     },
@@ -143,7 +144,7 @@ function findViolation(system: System, experiment: AnyExperiment, mutantId: stri
 /** Builds a claim from the mutant's scripted run. Undefined if that run passes or the correct system fails it too. */
 function buildScriptedTemplate(
   system: System,
-  { id: mutantId, says: bugDescription }: System["mutants"][number],
+  { id: mutantId, description: bugDescription }: System["mutants"][number],
   scene: Scene,
 ): Template | undefined {
   const text = {
@@ -165,14 +166,14 @@ function buildScriptedTemplate(
   const impact = describeImpact(property);
   return {
     id: `${system.id}-${mutantId}`,
-    says: `${bugDescription} In a run with scripted faults, ${impact}.`,
+    description: `${bugDescription} In a run with scripted faults, ${impact}.`,
     experiment,
     parameters: { mistake: mutantId },
     expect: violated(property, { seeds: 1 }),
     label: "With the bug",
     control: {
       label: "Without the bug",
-      says: system.properties.find(({ id }) => id === property)!.says,
+      description: system.properties.find(({ id }) => id === property)!.description,
       parameters: { mistake: "none" },
       expect: holds(property, { seeds: 1 }),
     },

@@ -67,12 +67,12 @@ export function generateClaimCode(id: string, template: Claim, experiment: Exper
   return `// A copy of "${template.id}" to start from.
 const ${toVariableName(id)} = claim({
   id: ${toLiteral(id)},
-${formatTaskComment("description")}  description: ${toLiteral(template.says)},
+${formatTaskComment("description")}  description: ${toLiteral(template.description)},
   experiment: ${experiment.code},
   parameters: ${generateValuesCode(template.parameters)},
   expect: ${generateExpectationCode(template.expect)},
 ${generateFieldsCode(template, ["label", "inFigure"])}${formatTaskComment("control")}  control: {
-${generateFieldsCode(control, ["label", "inFigure"])}    description: ${toLiteral(control.says)},
+${generateFieldsCode(control, ["label", "inFigure"])}    description: ${toLiteral(control.description)},
     parameters: ${generateValuesCode(control.parameters)},
     expect: ${generateExpectationCode(control.expect)},
   },

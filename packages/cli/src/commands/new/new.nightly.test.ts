@@ -176,7 +176,7 @@ describe("a new claim", () => {
       const code = generateClaimCode("copy-of-it", template, experiment);
       expect(code).toContain(`  experiment: ${experiment.code},\n`);
       expect(code).toContain(`expect: ${template.expect.kind}("`);
-      expect(code).toContain(JSON.stringify(template.says));
+      expect(code).toContain(JSON.stringify(template.description));
     }
   });
 

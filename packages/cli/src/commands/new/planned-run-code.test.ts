@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { formatSceneCode } from "./planned-run-code.ts";
 
 it.each(systems.map((system) => [system.id, system] as const))("regenerates the scripted runs for %s", (_, system) => {
-  for (const [mutant, scene] of Object.entries(system.harm)) {
+  for (const [mutant, scene] of Object.entries(system.counterexamples)) {
     const evaluated = runInNewContext(formatSceneCode(system, scene), { ...engine }) as engine.Scene;
     // The generated call matcher is worded differently but selects the same operation.
     expect(engine.planScene(system, evaluated), mutant).toEqual(engine.planScene(system, scene));

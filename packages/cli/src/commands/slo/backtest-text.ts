@@ -30,8 +30,8 @@ export function formatBacktestText(replays: readonly Replay[], release: Promethe
 function describeUnknown({ unknownReason }: Replay, title: string): string {
   if (unknownReason === undefined) return `${title}: unknown.`;
   const lines = unknownReason.isBlind
-    ? [`✕ ${unknownReason.says}`, `  ${unknownReason.hint}`]
-    : [unknownReason.says, unknownReason.hint];
+    ? [`✕ ${unknownReason.message}`, `  ${unknownReason.hint}`]
+    : [unknownReason.message, unknownReason.hint];
   return [`${title}: unknown`, ...lines.filter((line) => line.trim() !== "")].join("\n");
 }
 
@@ -255,13 +255,13 @@ function formatPageTable({ hasIncidents }: Replay, { pages, incidents }: Backtes
 function formatProblems({ result, problems: issues }: TargetResult): readonly string[] {
   const unknowns = listUnknowns(result).map((text) => `? ${text}`);
   if (issues.length + unknowns.length === 0) return [];
-  return ["", ...issues.flatMap(({ says, hint }) => [`✕ ${says}`, `  ${hint}`]), ...unknowns];
+  return ["", ...issues.flatMap(({ message, hint }) => [`✕ ${message}`, `  ${hint}`]), ...unknowns];
 }
 
 const toIsoString = (timestamp: number): string => new Date(timestamp).toISOString();
 
 const explainNoVerdict = ({ unknownReason }: Replay): string | undefined =>
-  unknownReason && `${unknownReason.says} ${unknownReason.hint}`.trim();
+  unknownReason && `${unknownReason.message} ${unknownReason.hint}`.trim();
 
 /** Formats the results for `--json`. Increment `format` if a key changes its meaning. */
 export function formatBacktestJson(replays: readonly Replay[], otherKeys: object): string {

@@ -68,7 +68,7 @@ function formatUnknownAlerts(alerts: readonly Alert[]): readonly string[] {
   const lines = sorted
     .slice(0, maxUnknown)
     .flatMap(({ alert, unknown: reason }) => [
-      `? ${alert.name}: ${reason!.says}`,
+      `? ${alert.name}: ${reason!.message}`,
       ...(reason!.hint === "" ? [] : [`  ${reason!.hint}`]),
     ]);
   const rest = unknown.length - maxUnknown;
@@ -98,7 +98,7 @@ function formatProblems({ alerts, missed }: RuleReplay): readonly string[] {
         : `✕ ${alert.name} can never fire: ${neverFires!}.`,
     );
   const blind = alerts.flatMap(({ alert, unknown }) =>
-    unknown?.isBlind === true ? [`✕ ${alert.name} is blind. ${unknown.says}`, `  ${unknown.hint}`] : [],
+    unknown?.isBlind === true ? [`✕ ${alert.name} is blind. ${unknown.message}`, `  ${unknown.hint}`] : [],
   );
   const silent = missed.map(({ name }) => `✕ No paging alert fired for the incident "${name}".`);
   return [...dead, ...blind, ...silent];
@@ -134,7 +134,7 @@ export const serializeRuleReplay = ({ alerts, ...replay }: RuleReplay): object =
       group,
       labels: alert.labels,
       isPage,
-      notJudged: unknown === undefined ? undefined : `${unknown.says} ${unknown.hint}`.trim(),
+      notJudged: unknown === undefined ? undefined : `${unknown.message} ${unknown.hint}`.trim(),
       neverFires,
       isNeverFiresAssumed,
       warnings,

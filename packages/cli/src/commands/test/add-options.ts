@@ -44,7 +44,7 @@ export function addIgnoredOptions(command: Command): Command {
 
 /** Adds the options that Maelstrom doesn't have. */
 export function addFieldbookOptions(command: Command): Command {
-  const workloadList = workloads.map(({ name, says }) => `  ${name.padEnd(16)} ${says}`).join("\n");
+  const workloadList = workloads.map(({ name, description }) => `  ${name.padEnd(16)} ${description}`).join("\n");
   return command
     .option("-s, --seed <number>", "random seed for requests and faults", "1")
     .option("-r, --runs <number>", "number of seeds to test, stopping at the first that doesn't pass")

@@ -23,7 +23,7 @@ const formatCounterexample = ({ counterexample }: Report): readonly string[] =>
 
 /** Formats the verdict, the counterexample if there is one, and the run's statistics. */
 export function formatReport(report: Report, workload: string): string {
-  const { verdict, says, log, counterexample, warnings, run, runs, fallbackReason } = report;
+  const { verdict, message, log, counterexample, warnings, run, runs, fallbackReason } = report;
   const clock = `${run.clock} time${fallbackReason === undefined ? "" : `, because ${fallbackReason}`}`;
   const count = runs === 1 ? "1 run" : `${runs} runs`;
   const seed = runs === 1 ? "" : ` (the last with --seed ${run.result?.seed})`;
@@ -33,7 +33,7 @@ export function formatReport(report: Report, workload: string): string {
     ...(run.result === undefined ? [] : [`${count} of the ${workload} workload${seed}, in ${clock}`]),
   ];
   return [
-    `${headlines[verdict]}: ${counterexample?.says ?? says}`,
+    `${headlines[verdict]}: ${counterexample?.message ?? message}`,
     ...log.map((line) => `  │ ${line}`),
     ...formatCounterexample(report).map((line) => `  ${line}`),
     ...(summary.length === 0 ? [] : ["", ...summary.map((line) => `  ${line}`)]),
@@ -64,10 +64,10 @@ function formatStatistics({ run: { result, betweenNodes }, stableLatencies }: Re
 }
 
 export function formatJson(report: Report): string {
-  const { verdict, says, run, stableLatencies: latencies, log, warnings } = report;
+  const { verdict, message, run, stableLatencies: latencies, log, warnings } = report;
   const json = {
     verdict: jsonVerdicts[verdict],
-    says,
+    message,
     seed: run.result?.seed,
     clock: run.clock,
     trace: run.trace,

@@ -74,7 +74,7 @@ export async function readConfig(options: ConfigOptions, args: readonly string[]
     names,
     clients: parseClients(options.concurrency, names.length),
     rate: parseNumber("--rate", options.rate, 1e6),
-    lasts: duration,
+    duration,
     latency: Math.round(1_000 * parseNumber("--latency", options.latency, 600_000, "a number of ms")),
     latencyKind: readChoice("--latency-dist", options.latencyDist, ["constant", "uniform", "exponential"]),
     topology: readChoice("--topology", options.topology, topologies),

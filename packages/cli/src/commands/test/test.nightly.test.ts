@@ -57,7 +57,7 @@ export const ping = defineWorkload({
   description: "clients send pings",
   call: () => ({ f: "ping", input: null, body: { type: "ping" } }),
   complete: (_call: unknown, reply) => readAnswer(reply, "ping_ok"),
-  properties: () => [{ id: "never", says: "it fails", judge: () => ({ verdict: "violated", says: "my own check ran" }) }],
+  properties: () => [{ id: "never", description: "it fails", judge: () => ({ verdict: "violated", message: "my own check ran" }) }],
 });`;
   writeFileSync(workload, source);
   expect(await runFieldbook(...echo.with(2, workload))).toMatchObject({

@@ -128,7 +128,7 @@ export function formatJson(result: WhatIf, scenario: Scenario): string {
     input: scenario.input,
     recorded: scenario.hasOutcomes ? recorded : { ...recorded, success: null },
     check: scenario.hasOutcomes ? check : undefined,
-    doubts: modelCaveats.map((caveat) => ({ ...caveat, says: formatCaveat(caveat, result, scenario) })),
+    doubts: modelCaveats.map((caveat) => ({ ...caveat, message: formatCaveat(caveat, result, scenario) })),
     answer:
       conclusion === undefined || !scenario.hasOutcomes
         ? null

@@ -5,7 +5,7 @@ import { renderDisputeNote } from "./subject-templates.ts";
 it("links a counterexample to where it can be replayed", () => {
   const id = "01920000-0000-7000-8000-000000000000";
   const thread = { id, state: "open", chapter: "operate/queues" } as Thread;
-  const dispute = { claim: null, system: "raft", says: "Two leaders.", reproduced: true } as Dispute;
+  const dispute = { claim: null, system: "raft", message: "Two leaders.", reproduced: true } as Dispute;
   expect(renderDisputeNote(thread, dispute, undefined).text).toContain(
     `<a href="/lab/raft/#thread=${id}">Run it in the lab</a>`,
   );

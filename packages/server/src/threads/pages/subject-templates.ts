@@ -119,7 +119,7 @@ export function renderDisputeNote(thread: Thread, dispute: Dispute, run: ClaimRu
       ? markup`. Until this is resolved, it's marked as <strong>disputed</strong>.`
       : ". The dispute is resolved.";
   return markup`<p>${summary}${state}</p>
-    <p>${dispute.says}</p>
+    <p>${dispute.message}</p>
     ${run !== undefined && renderRunNote(thread.chapter, run)}
     ${dispute.system !== null && markup`<p><a href="/lab/${dispute.system}/#thread=${thread.id}">Run it in the lab</a></p>`}`;
 }

@@ -140,7 +140,7 @@ export function checkColumns(
       if (hint === undefined) continue;
       const problem = {
         location,
-        says: `"${findTextAt(fields, [path]) ?? ""}" in the field "${path}" is ignored; ${hint}`,
+        message: `"${findTextAt(fields, [path]) ?? ""}" in the field "${path}" is ignored; ${hint}`,
       };
       byRow.set(row, problem);
       if (!problems.has(getColumn(path))) problems.set(getColumn(path), problem);

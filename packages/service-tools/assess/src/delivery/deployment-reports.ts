@@ -21,7 +21,7 @@ export function parseOutcome(result: string, location: FileLocation): Deployment
   if (notLivePattern.test(normalized)) return "not live";
   return livePattern.test(normalized)
     ? "live"
-    : { location, says: `the result "${result}" isn't recognized; write success or failure` };
+    : { location, message: `the result "${result}" isn't recognized; write success or failure` };
 }
 
 /** One record or status for a deployment. A deployment can have several. */
@@ -69,7 +69,7 @@ export function parseReports(row: Row, readTime: TimeParser): readonly Report[] 
   if (isRecordProblem(started)) return started;
   if (recordTime !== undefined && started !== undefined && recordTime < started) {
     const message = `the deployment ends before it starts (${findTextAt(fields, [...fieldNames.finished, ...fieldNames.time]) ?? ""})`;
-    return { location, says: message };
+    return { location, message };
   }
   const reports: Report[] = [];
   for (const status of listStatuses(fields)) {

@@ -108,7 +108,7 @@ export function selectDeploymentRows(allRows: readonly Row[]): DeploymentRows {
   const rows = ledger.keep(expanded, (row) => !others.has(row), omitted("not about a deployment"));
   const problems = [...skipped].map(([description, { location, count }]) => ({
     location,
-    says: `${count === 1 ? `a ${description} is` : `${count} records like this ${description} are`} not counted, because nothing shows that it deployed anything. A workflow counts if its name includes "deploy" or "release"`,
+    message: `${count === 1 ? `a ${description} is` : `${count} records like this ${description} are`} not counted, because nothing shows that it deployed anything. A workflow counts if its name includes "deploy" or "release"`,
   }));
   return { rows, ledger, problems };
 }

@@ -40,8 +40,9 @@ export function listRepairedAttempts(attempts: readonly Attempt[], live: readonl
         const next = sorted[index + 1];
         if (isLive.has(record) || next === undefined || !isLive.has(next)) return [];
         if (!next.repairs || next.at - record.at > repairWindow) return [];
-        const says = "it isn't counted as live, but a rollback or hotfix follows it. If it went live, set failed: true";
-        return { location: record.location, says };
+        const message =
+          "it isn't counted as live, but a rollback or hotfix follows it. If it went live, set failed: true";
+        return { location: record.location, message };
       }),
   );
 }

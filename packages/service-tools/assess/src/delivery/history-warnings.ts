@@ -23,7 +23,7 @@ function detectImportedHistory(authorDates: readonly Timestamp[]): Warning | und
   const [at, count] = [...counts].reduce((a, b) => (b[1] > a[1] ? b : a), [0, 0]);
   if (count < 10 || count < authorDates.length / 3) return undefined;
   const message = `${count} of ${authorDates.length} commits have the same date, within one minute on ${formatDate(at)}. The history was probably imported or rewritten, so their lead times are meaningless.`;
-  return { id: "rewritten-history", says: message };
+  return { id: "rewritten-history", message };
 }
 
 function detectSquashedReleases({ timeline, overall }: Measured): Warning | undefined {
@@ -32,7 +32,7 @@ function detectSquashedReleases({ timeline, overall }: Measured): Warning | unde
   const single = sizes.filter((size) => size === 1).length;
   if (sizes.length < 5 || single < sizes.length * 0.8 || gap < 3 * msPerDay) return undefined;
   const message = `Nearly every deployment has a single commit, even though deployments are usually ${formatDuration(gap)} apart. If several commits were squashed into one, the lead time is too short.`;
-  return { id: "squashed-releases", says: message };
+  return { id: "squashed-releases", message };
 }
 
 function detectSquashedPullRequests({ history }: Service, changes: readonly number[]): Warning | undefined {
@@ -43,7 +43,7 @@ function detectSquashedPullRequests({ history }: Service, changes: readonly numb
   );
   if (squashed.length < changes.length * 0.8) return undefined;
   const message = "Pull requests were squash-merged, so lead time starts at the merge and excludes coding and review.";
-  return { id: "squashed", says: message };
+  return { id: "squashed", message };
 }
 
 function detectRebases({ history }: Service, changes: readonly number[], { overall }: Measured): Warning | undefined {
@@ -54,7 +54,7 @@ function detectRebases({ history }: Service, changes: readonly number[], { overa
   if (rebasedCount < changes.length * 0.2 || fromCommit === undefined || leadTime === undefined) return undefined;
   if (!Number.isFinite(fromCommit.median) || fromCommit.median * 1.25 > leadTime.median) return undefined;
   const message = `${formatPercent(rebasedCount / changes.length)} of commits have a commit date well after their author date, which suggests rebasing. Lead time uses the author date. Tools that use the commit date would report ${formatDuration(fromCommit.median)}.`;
-  return { id: "rebased", says: message };
+  return { id: "rebased", message };
 }
 
 function detectEarlyDeployments(
@@ -68,7 +68,7 @@ function detectEarlyDeployments(
   }).length;
   if (early === 0) return undefined;
   const message = `${early} of ${changes.length} commits are dated after their deployment, and count as having no lead time. Timestamps with no time zone are read as UTC; --zone Europe/Berlin changes that.`;
-  return { id: "deployed-before-written", says: message };
+  return { id: "deployed-before-written", message };
 }
 
 /** Commits in the first deployment may have gone live before the records start, so they have no lead time. */
@@ -77,7 +77,7 @@ function detectLateFirstDeployment({ timeline, overall }: Measured): Warning | u
   const tolerance = Math.max(msPerDay, (overall.until - overall.from) / 10);
   if (first === undefined || first.at - overall.from < tolerance) return undefined;
   const message = `Lead time leaves out every commit in the first recorded deployment (${formatDate(first.at)}), because they may have gone live earlier.`;
-  return { id: "first-deployment", says: message };
+  return { id: "first-deployment", message };
 }
 
 /** Warns if squashing, rebasing, or importing has distorted the commit dates. */

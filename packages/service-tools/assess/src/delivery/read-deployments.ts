@@ -121,13 +121,14 @@ function toRecord(
   const endTimes = successful.flatMap(({ at }) => at ?? []);
   const times = endTimes.length > 0 ? endTimes : successful.flatMap(({ requestedAt }) => requestedAt ?? []);
   const { location } = group[0]!;
-  if (times.length === 0) return { location, says: describeMissingTime(group[0]!.fields) };
+  if (times.length === 0) return { location, message: describeMissingTime(group[0]!.fields) };
   const find = createFieldReader(group);
   const at = times.reduce((a, b) => Math.min(a, b));
   const timedBy = endTimes.length === 0 ? "start" : successful.find((report) => report.at === at)?.timedBy;
   const restoredAt = find((fields) => findTimestampAt(fields, fieldNames.restored, location, readTime));
   if (isRecordProblem(restoredAt)) return restoredAt;
-  if (restoredAt !== undefined && restoredAt < at) return { location, says: "it was restored before it was deployed" };
+  if (restoredAt !== undefined && restoredAt < at)
+    return { location, message: "it was restored before it was deployed" };
   const kind = find((fields) => findTextAt(fields, fieldNames.kind)) ?? "";
   return {
     location,
@@ -263,7 +264,7 @@ export function readDeployments(
     } else {
       ledger.record(row, used("deployed"));
       for (const report of timed) counted.add(report.row);
-      problems.push(...listNotes(decision, record, hasResults).map((says) => ({ location, says })));
+      problems.push(...listNotes(decision, record, hasResults).map((message) => ({ location, message })));
     }
   }
   const deployments = listRecords(decisions, true);

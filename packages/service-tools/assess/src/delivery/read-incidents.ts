@@ -87,10 +87,10 @@ function readIncident(rows: readonly Row[], readTime: TimeParser): IncidentRecor
   const isResolved = resolvedPattern.test(find(fieldNames.status) ?? "");
   const ends = parseTimes(isResolved ? [...fieldNames.ended, ...fieldNames.updated] : fieldNames.ended);
   if (isRecordProblem(ends)) return ends;
-  if (starts.length === 0) return { location, says: "the incident has no time; name the column `started_at`" };
+  if (starts.length === 0) return { location, message: "the incident has no time; name the column `started_at`" };
   const at = Math.min(...starts);
   const endedAt = ends.length === 0 ? undefined : Math.max(...ends);
-  if (endedAt !== undefined && endedAt < at) return { location, says: "the incident ends before it starts" };
+  if (endedAt !== undefined && endedAt < at) return { location, message: "the incident ends before it starts" };
   return {
     location,
     id: find(fieldNames.id),

@@ -66,7 +66,7 @@ describe("records from other tools", () => {
     }));
     const parsed = parseDeployments(JSON.stringify(runs));
     expect(parsed.deployments).toHaveLength(1);
-    expect(parsed.problems.map(({ says: message }) => message.slice(0, 40))).toEqual([
+    expect(parsed.problems.map(({ message }) => message.slice(0, 40))).toEqual([
       '2 records like this run of "CI" are not ',
       'a run of "Deploy to staging" is not coun',
     ]);
@@ -242,7 +242,7 @@ describe("readDeployments", () => {
       `the result "so-so" isn't recognized; write success or failure`,
     ],
   ])("reports the line for %j", (text, line, message) => {
-    expect(parseDeployments(text).problems).toEqual([{ location: { path: "file", line }, says: message }]);
+    expect(parseDeployments(text).problems).toEqual([{ location: { path: "file", line }, message }]);
   });
 
   it("reads 03/12/2026 if another line shows the date order", () => {
@@ -329,7 +329,7 @@ describe("readIncidents", () => {
     const parsed = parseIncidents("started,resolved\n2026-12-03,2026-12-04\n2026-12-05,2026-12-04\n");
     expect(parsed.incidents).toHaveLength(1);
     expect(parsed.problems).toEqual([
-      { location: { path: "file", line: 3 }, says: "the incident ends before it starts" },
+      { location: { path: "file", line: 3 }, message: "the incident ends before it starts" },
     ]);
   });
 });

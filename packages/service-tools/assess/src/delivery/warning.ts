@@ -1,5 +1,5 @@
 /** A limitation of the records, in full sentences. */
 export interface Warning {
   readonly id: string;
-  readonly says: string;
+  readonly message: string;
 }

@@ -9,7 +9,7 @@ import type { TimeParser } from "./read-time.ts";
 /** A problem with a record: its location, and a message that says how to fix it. */
 export interface RecordProblem {
   readonly location: FileLocation;
-  readonly says: string;
+  readonly message: string;
 }
 
 /** A record that couldn't be fully read, with the fields that could. They may show that it doesn't affect a report. */
@@ -78,7 +78,7 @@ export function findTimestampAt(
   // Some tables have the date and time in separate columns.
   const date = /^\d{1,2}:\d{2}(?::\d{2})?$/.test(text) ? findTextAt(fields, ["date", "day"]) : undefined;
   const timestamp = readTime(date === undefined ? text : `${date} ${text}`);
-  return timestamp ?? { location, says: `"${text}" is invalid or ambiguous; write it as 2026-12-03T14:05:00Z` };
+  return timestamp ?? { location, message: `"${text}" is invalid or ambiguous; write it as 2026-12-03T14:05:00Z` };
 }
 
-export const isRecordProblem = (value: unknown): value is RecordProblem => isMap(value) && "says" in value;
+export const isRecordProblem = (value: unknown): value is RecordProblem => isMap(value) && "message" in value;

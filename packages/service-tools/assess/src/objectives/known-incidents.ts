@@ -35,7 +35,7 @@ export function readKnownIncidents(
   onAccount?.(columns);
   const [problem] = problems;
   if (problem !== undefined) {
-    throw new FileError(problem.location, `${capitalize(problem.says)}.`, "Fix the line.");
+    throw new FileError(problem.location, `${capitalize(problem.message)}.`, "Fix the line.");
   }
   return incidents.map(({ title, id, service, at, endedAt, location }) => ({
     name: shorten(title ?? id ?? `${path}:${location.line}`),

@@ -88,13 +88,13 @@ describe("a backtest", () => {
     ]);
     const reports = replay(both, metrics, { incidents: undefined, numbers: undefined, release: "3.0" });
     expect(reports.map(({ results }) => results.length)).toEqual([1, 0]);
-    expect(reports[1]!.unknownReason?.says).toMatch(/^The query needs misses\{.*; the history has hits\{/);
+    expect(reports[1]!.unknownReason?.message).toMatch(/^The query needs misses\{.*; the history has hits\{/);
   });
 
   it("is unknown if the export dropped the label that identifies errors", () => {
     const { results, unknownReason } = evaluateSlo([series({}, good)]);
     expect(results).toEqual([]);
-    expect(unknownReason?.says).toMatch(/no label "code" for hits, which the query uses to identify bad events/);
+    expect(unknownReason?.message).toMatch(/no label "code" for hits, which the query uses to identify bad events/);
   });
 
   it("treats a missing error series as no errors, and says so", () => {
@@ -135,7 +135,7 @@ describe("a backtest", () => {
     const { results, unknownReason } = evaluateText(latency, bucket("1.0"), total);
     expect(results).toEqual([]);
     expect(unknownReason).toMatchObject({ isBlind: true, hint: expect.stringContaining('le=~"1(') as string });
-    expect(unknownReason?.says).toContain('lat_bucket{le="1"}, which no series matches; the history has le="1.0"');
+    expect(unknownReason?.message).toContain('lat_bucket{le="1"}, which no series matches; the history has le="1.0"');
     expect(evaluateText(latency, bucket("1"), total).results[0]!.result.budget.attained).toBeCloseTo(0.5, 9);
   });
 
@@ -152,7 +152,7 @@ describe("a backtest", () => {
     const query = `        error_query: sum(rate(${failures}[{{.window}}]))\n        total_query: sum(rate(hits{job="shop"}[{{.window}}]))\n`;
     const { results, unknownReason } = evaluateText(query, series(metric, good));
     expect(results).toEqual([]);
-    expect(unknownReason?.says).toMatch(message);
+    expect(unknownReason?.message).toMatch(message);
   });
 
   it("requires sum() on both sides, since otherwise each series is divided by itself", () => {
@@ -163,6 +163,6 @@ describe("a backtest", () => {
       series(makeHitsLabels("200"), good),
       series(makeHitsLabels("500"), bad),
     );
-    expect(unknownReason?.says).toContain("has no sum()");
+    expect(unknownReason?.message).toContain("has no sum()");
   });
 });

@@ -71,7 +71,7 @@ type Results = readonly (readonly TargetResult[])[];
 const createUnknownResult = (message: string, hint: string): Measurement => ({
   measured: [],
   emptySelectors: [],
-  unknownReason: { says: message, hint, isBlind: false, isExported: true },
+  unknownReason: { message, hint, isBlind: false, isExported: true },
 });
 
 /** Tries the SLO's own queries first, then falls back to series named `total` and `errors`. */

@@ -14,9 +14,9 @@ import { formatWorkload, getName, groupByWorkload, isFromManifest, toPossibleOve
 
 export type CheckResult = Omit<ItemResult, "item">;
 
-export const toResult = (result: Result, says: string, overrides: Partial<CheckResult> = {}): CheckResult => ({
+export const toResult = (result: Result, message: string, overrides: Partial<CheckResult> = {}): CheckResult => ({
   result,
-  says,
+  message,
   place: undefined,
   until: undefined,
   collected: undefined,
@@ -275,12 +275,12 @@ function checkIdleSide(check: CheckResult, candidates: readonly CheckedPeer[]): 
   const liveSides = candidates.filter((peer) => peer.isLiveSide && peer.check.result === "passed");
   const live = liveSides.find(({ caveat }) => caveat === undefined);
   if (live !== undefined)
-    return { ...live.check, says: `it's idle, and its Service selects ${live.workload} (${live.check.says})` };
+    return { ...live.check, message: `it's idle, and its Service selects ${live.workload} (${live.check.message})` };
   const possiblyLive = liveSides.find(({ mayReplace }) => mayReplace);
   if (possiblyLive === undefined) return undefined;
   const { workload, caveat } = possiblyLive;
   assert(caveat !== undefined, "A live side without a caveat has already decided the result.");
-  return { ...check, says: `${check.says}, and may be idle while ${workload} serves, but ${caveat}` };
+  return { ...check, message: `${check.message}, and may be idle while ${workload} serves, but ${caveat}` };
 }
 
 /** Checks a workload's replica count. If it's too low, it adds the replicas of workloads behind the same Service. */
@@ -295,7 +295,7 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const withPeer = (result: Result, peer: CheckedPeer): CheckResult => ({
     ...check,
     result,
-    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})${peer.caveat === undefined ? "" : `, which may not replace it: ${peer.caveat}`}`,
+    message: `${check.message}, and shares a Service with ${peer.workload} (${peer.check.message})${peer.caveat === undefined ? "" : `, which may not replace it: ${peer.caveat}`}`,
   });
   const hasOneReplica = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
     member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
@@ -348,7 +348,10 @@ function checkWorkloads(kind: FactKind, facts: readonly Fact[], files: ServiceFi
   if (checks.length === 1) return first.check;
   const byResult = Map.groupBy(checks, ({ check }) => check.result);
   const worst = byResult.get("failed") ?? byResult.get("unknown") ?? checks;
-  return { ...worst[0]!.check, says: worst.map(({ workload, check }) => `${workload}: ${check.says}`).join("; ") };
+  return {
+    ...worst[0]!.check,
+    message: worst.map(({ workload, check }) => `${workload}: ${check.message}`).join("; "),
+  };
 }
 
 /** Checks an item using only the files. */

@@ -31,7 +31,7 @@ function check(
     ),
   };
   const [shop] = checkServices(declared, evidence, parseTimestamp(day)!);
-  return Object.fromEntries(shop!.findings.map(({ item, result, says }) => [item.id, `${result}: ${says}`]));
+  return Object.fromEntries(shop!.findings.map(({ item, result, message }) => [item.id, `${result}: ${message}`]));
 }
 
 const restored = { item: "backup-restored", result: "passed", at: "2026-10-01", by: "Storage" };
@@ -183,12 +183,12 @@ describe("fieldbook.yaml", () => {
   it("drops, rewords, and adds items", () => {
     const declaration = `${yaml}items:
   - { drop: backup-restored, why: none }
-  - { reword: one-owner, says: One team. }
-  - { add: own-item, says: Ours., evidence: A day., validDays: 9 }
+  - { reword: one-owner, description: One team. }
+  - { add: own-item, description: Ours., evidence: A day., validDays: 9 }
 `;
     expect(Object.keys(check([], { declaration }))).toEqual(["one-owner", "alerts-raised", "ends-watched", "own-item"]);
     const declared = readDeclaration(declaration, "fieldbook.yaml", items, handbook);
-    expect(declared.items[0]).toMatchObject({ says: "One team.", evidence: "The log." });
+    expect(declared.items[0]).toMatchObject({ description: "One team.", evidence: "The log." });
   });
 
   it("applies items by trait, or all of them if no traits are declared", () => {
@@ -201,7 +201,7 @@ describe("fieldbook.yaml", () => {
     ["title: Ours\nservices:\n  - shop\n", /:3: "services" is invalid: expected names, each followed by a colon/],
     ["title: Ours\nservices: {}\n", /:2: No services are declared/],
     [`${yaml}items:\n  - { drop: backup-restord, why: none }\n`, /:6: .* Did you mean "backup-restored"\?/],
-    [`${yaml}items:\n  - { add: own-item, says: Ours., evidence: A day. }\n`, /:6: .* such as validDays/],
+    [`${yaml}items:\n  - { add: own-item, description: Ours., evidence: A day. }\n`, /:6: .* such as validDays/],
     [yaml.replace("[data", "[date"), /:4: .*one of data, money/],
   ])("reports the line and the fix: %s", (text, message) => {
     expect(() => readDeclaration(text, "fieldbook.yaml", items, handbook)).toThrow(message);

@@ -53,7 +53,7 @@ function waive(result: CheckResult, waivers: readonly WaiverRecord[], now: Times
     return toResult("waived", `${last.reason}; ${last.by}, until ${formatDate(until)}`, { place, generated, until });
   }
   if (result.result !== "unknown") return result;
-  return toResult("expired", `the waiver expired on ${formatDate(until)}, and ${result.says}`, {
+  return toResult("expired", `the waiver expired on ${formatDate(until)}, and ${result.message}`, {
     place,
     generated,
     until,
@@ -130,7 +130,7 @@ function keepLatestExpiries(expiries: readonly Fact[]): readonly Fact[] {
 /** Adds partial evidence to an unknown result. */
 function withHint({ hintedBy }: Item, serviceFacts: readonly Fact[], result: CheckResult): CheckResult {
   const hint = result.result === "unknown" ? serviceFacts.find(({ kind }) => kind === hintedBy) : undefined;
-  return hint === undefined ? result : { ...result, says: `${result.says}; ${hint.value}`, place: hint.location };
+  return hint === undefined ? result : { ...result, message: `${result.message}; ${hint.value}`, place: hint.location };
 }
 
 /** Files can show that a service has one of these, but never that it lacks one. */
@@ -153,7 +153,7 @@ function acceptsSignOff({ validDays }: Item, kind: FactKind, { place }: CheckRes
 function requireFile(fileResult: CheckResult, signOff: CheckResult): CheckResult {
   if (signOff.result === "failed" || signOff.result === "expired") return signOff;
   const note = signOff.result === "passed" ? "; the sign-off doesn't count until that's fixed" : "";
-  return { ...fileResult, says: fileResult.says + note, needsFile: true };
+  return { ...fileResult, message: fileResult.message + note, needsFile: true };
 }
 
 /** Combines files and sign-offs. Files take precedence, and sign-offs fill in where the files can't decide. */
@@ -170,7 +170,7 @@ function combineEvidence(
   if (required?.result === "unknown") return requireFile(required, signOff);
   if (shown === undefined) {
     // An alert that can fire isn't enough to pass, but it's worth showing next to the sign-off.
-    return item.requires === "alert" ? { ...signOff, says: `${signOff.says}; ${required!.says}` } : signOff;
+    return item.requires === "alert" ? { ...signOff, message: `${signOff.message}; ${required!.message}` } : signOff;
   }
   if (shown.result === "passed") return signOff.result === "failed" ? signOff : shown;
   if (!acceptsSignOff(item, item.shownBy!, shown, facts)) return requireFile(shown, signOff);

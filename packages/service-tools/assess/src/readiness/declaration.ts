@@ -1,4 +1,4 @@
-import { aliasedObject, findLines, readYaml, suggestNames, textSchema } from "@fieldbook/input";
+import { objectWithFormerKeys, findLines, readYaml, suggestNames, textSchema } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import * as v from "valibot";
@@ -16,13 +16,13 @@ const serviceSchema = v.strictObject({
   certificates: v.optional(v.array(textSchema, "expected a list of files")),
 });
 
-const textFields = { says: v.optional(textSchema), evidence: v.optional(textSchema) };
+const textFields = { description: v.optional(textSchema), evidence: v.optional(textSchema) };
 
 const changeSchema = v.union(
   [
     v.strictObject({ drop: textSchema, why: textSchema }),
-    aliasedObject({ reword: textSchema, ...textFields, ...settingsSchema }, { description: "says" }),
-    aliasedObject({ add: textSchema, ...textFields, ...settingsSchema }, { description: "says" }),
+    objectWithFormerKeys({ reword: textSchema, ...textFields, ...settingsSchema }, { says: "description" }),
+    objectWithFormerKeys({ add: textSchema, ...textFields, ...settingsSchema }, { says: "description" }),
   ],
   "expected drop: with why:, reword: or add:, with the keys listed in docs/reference/ready.md",
 );
@@ -112,15 +112,17 @@ function applyChange(
     throw new FileError(location, `The list has no item "${id}".`, suggestNames(id, ids));
   }
   if ("drop" in change) return items.filter((item) => item.id !== id);
-  const { reword: _, says, evidence, ...settings } = change;
+  const { reword: _, description, evidence, ...settings } = change;
   return items.map((item) =>
-    item.id === id ? { ...item, ...settings, says: says ?? item.says, evidence: evidence ?? item.evidence } : item,
+    item.id === id
+      ? { ...item, ...settings, description: description ?? item.description, evidence: evidence ?? item.evidence }
+      : item,
   );
 }
 
 function createItem(
   items: readonly Item[],
-  { add, says, evidence, ...settings }: Extract<v.InferOutput<typeof changeSchema>, { add: string }>,
+  { add, description, evidence, ...settings }: Extract<v.InferOutput<typeof changeSchema>, { add: string }>,
   location: FileLocation,
   { checks }: Handbook,
 ): Item {
@@ -134,10 +136,16 @@ function createItem(
   }
   if (add.includes("#")) {
     const check = checks.get(add) ?? reject(`No chapter has the check "${add}".`, suggestNames(add, checks.keys()));
-    return { ...settings, id, says: says ?? check.says, evidence: evidence ?? check.evidence, chapter: check.chapter };
+    return {
+      ...settings,
+      id,
+      description: description ?? check.description,
+      evidence: evidence ?? check.evidence,
+      chapter: check.chapter,
+    };
   }
-  if (says === undefined || evidence === undefined) {
+  if (description === undefined || evidence === undefined) {
     return reject(`"${id}" is a custom item, but has no text.`, "Add description: and evidence:.");
   }
-  return { ...settings, id, says, evidence };
+  return { ...settings, id, description, evidence };
 }

@@ -29,7 +29,7 @@ export const settingsSchema = {
 const listSchema = v.array(
   v.union([
     v.strictObject({ check: textSchema, claim: textSchema, ...settingsSchema }),
-    v.strictObject({ id: textSchema, says: textSchema, evidence: textSchema, ...settingsSchema }),
+    v.strictObject({ id: textSchema, description: textSchema, evidence: textSchema, ...settingsSchema }),
   ]),
   "expected a list of items",
 );
@@ -81,7 +81,7 @@ export function readItems(
         "Add the number of days, such as validDays: 92.",
       );
     }
-    const { says, evidence, chapter } = check;
-    return { id: itemId, says, evidence, chapter, claim, ...settings };
+    const { description, evidence, chapter } = check;
+    return { id: itemId, description, evidence, chapter, claim, ...settings };
   });
 }

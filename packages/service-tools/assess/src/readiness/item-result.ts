@@ -12,7 +12,7 @@ export interface ItemResult {
   readonly item: Item;
   readonly result: Result;
   /** The reason, as one sentence with no period. */
-  readonly says: string;
+  readonly message: string;
   /** The line that the result is based on. */
   readonly place: FileLocation | undefined;
   /** The last day it's valid. Undefined if it never expires. */

@@ -27,7 +27,7 @@ export type Loss = (typeof losses)[number];
 /** A handbook claim that demonstrates what happens without an item. */
 export interface SupportingClaim {
   readonly id: string;
-  readonly says: string;
+  readonly description: string;
   /** The command that demonstrates it. Defaults to `fieldbook verify ID`. */
   readonly command?: string;
 }
@@ -36,7 +36,7 @@ export interface SupportingClaim {
 export interface Item {
   /** A unique ID, such as "backup-was-restored". */
   readonly id: string;
-  readonly says: string;
+  readonly description: string;
   /** A description of acceptable evidence. */
   readonly evidence: string;
   /** The chapter that explains it. Undefined for custom items. */
@@ -65,7 +65,7 @@ export interface Item {
 export interface ChapterCheck {
   /** For example, "operate/ducks-in-a-row#backup-was-restored". */
   readonly id: string;
-  readonly says: string;
+  readonly description: string;
   readonly evidence: string;
   readonly chapter: { readonly id: string; readonly title: string };
 }

@@ -31,7 +31,7 @@ export const listExpiringItems = (
 
 /** A task, and the services that need it. */
 export interface Step {
-  readonly says: string;
+  readonly description: string;
   readonly services: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export function planNextSteps(reports: readonly ServiceReport[], undescribed: Re
   return [...Map.groupBy(missing, ({ item }) => item.id).values()]
     .toSorted((a, b) => rankUrgency(a) - rankUrgency(b) || b.length - a.length)
     .map((group) => ({
-      says: (group[0]!.item.do ?? group[0]!.item.says).replace(/\.$/, ""),
+      description: (group[0]!.item.do ?? group[0]!.item.description).replace(/\.$/, ""),
       services: group.map(({ service }) => service),
     }));
 }

@@ -8,10 +8,10 @@ export const handbook: Handbook = {
   checks: new Map(
     names.map((name) => [
       `operate/ducks#${name}`,
-      { id: name, says: `${name} is true.`, evidence: "The log.", chapter },
+      { id: name, description: `${name} is true.`, evidence: "The log.", chapter },
     ]),
   ),
-  claims: new Map([["some-claim", { id: "some-claim", says: "It breaks without it." }]]),
+  claims: new Map([["some-claim", { id: "some-claim", description: "It breaks without it." }]]),
 };
 
 export const items = readItems(

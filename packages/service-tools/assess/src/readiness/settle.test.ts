@@ -14,7 +14,7 @@ import { formatExplanation, formatJsonReport, formatMarkdownReport, formatTextRe
 const now = Date.UTC(2026, 11, 22);
 const items: readonly Item[] = [
   ...chapterItems,
-  { id: "replicas", says: "Two.", evidence: "A file.", shownBy: "copies" },
+  { id: "replicas", description: "Two.", evidence: "A file.", shownBy: "copies" },
 ];
 
 function check(files: readonly string[], records: readonly string[], changes: readonly string[] = []) {

@@ -13,13 +13,13 @@ function check(kind: FactKind, name: string, files: Readonly<Record<string, stri
   const relevant = facts.filter(
     ({ service: factService, appliesTo }) => factService === name || appliesTo?.(name, ["shop", "orders"]) === true,
   );
-  const { result, says } = checkFiles(
+  const { result, message } = checkFiles(
     kind,
     service(name),
     { facts: relevant, unmatched: [], coveredKinds: new Set() },
     0,
   );
-  return `${result}: ${says}`;
+  return `${result}: ${message}`;
 }
 
 const buildDeployment = (spec: string, container: string): string => `apiVersion: apps/v1

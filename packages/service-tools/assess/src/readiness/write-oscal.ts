@@ -31,12 +31,12 @@ export function formatOscal({ declaration: { title }, now, services }: Report): 
   }));
   const entries = services.flatMap(({ service, findings }) =>
     findings.map((finding) => {
-      const { item, result, says, place, collected, until } = finding;
+      const { item, result, message, place, collected, until } = finding;
       const { record, waiver, drop } = findSettlement(finding, service, now) ?? {};
       const settlements = [record, waiver, drop].flatMap((line) => (line === undefined ? [] : [`    ${line}`]));
       const observation = {
         uuid: deriveUuid(title, service, item.id, "observation", time),
-        description: `${result}: ${says}`,
+        description: `${result}: ${message}`,
         methods: ["EXAMINE"],
         subjects: [{ "subject-uuid": deriveUuid(title, service), type: "component" }],
         "relevant-evidence": place && [{ description: `${place.path}:${place.line}` }],
@@ -49,7 +49,7 @@ export function formatOscal({ declaration: { title }, now, services }: Report): 
         finding: {
           uuid: deriveUuid(title, service, item.id, "finding", time),
           title: `${service}: ${item.id}`,
-          description: item.says,
+          description: item.description,
           target: { type: "objective-id", "target-id": item.id, status: { ...getStatus(finding), remarks: result } },
           remarks:
             settlements.length === 0

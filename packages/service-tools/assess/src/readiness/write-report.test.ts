@@ -6,10 +6,10 @@ import type { Report } from "./write-report.ts";
 import { formatExplanation, formatMarkdownReport, formatTextReport } from "./write-report.ts";
 
 const now = Date.UTC(2026, 11, 22);
-const finding = (index: number, result: ItemResult["result"], says: string): ItemResult => ({
+const finding = (index: number, result: ItemResult["result"], message: string): ItemResult => ({
   item: items[index]!,
   result,
-  says,
+  message,
   place: { path: "records.jsonl", line: 4 },
   until: undefined,
   collected: now,

@@ -74,7 +74,7 @@ const getOutcome = (finding: ItemResult, { now, soonDays }: Report): string =>
 function formatReason(finding: ItemResult, report: Report): string {
   const end = getOutcome(finding, report) === "expiring" ? `valid until ${formatDate(finding.until!)}: ` : "";
   const needs = finding.result === "unknown" ? `; needs: ${finding.item.evidence.replace(/\.$/, "")}` : "";
-  return end + finding.says + needs;
+  return end + finding.message + needs;
 }
 
 function formatFootnotes({ services, unlisted, skipped = [], input }: Report): readonly string[] {
@@ -128,15 +128,15 @@ function formatSteps({ declaration, services }: Report): string {
     .filter(({ name, has }) => has === undefined && reported.has(name))
     .map(({ name }) => name);
   const declareTraits: Step = {
-    says: "Declare the service's traits in fieldbook.yaml, such as has: [data]",
+    description: "Declare the service's traits in fieldbook.yaml, such as has: [data]",
     services: undescribed,
   };
   const steps = [
     ...(undescribed.length === 0 ? [] : [declareTraits]),
     ...planNextSteps(services, new Set(undescribed)),
   ].slice(0, maxSteps);
-  const lines = steps.map(({ says, services: names }, index) => {
-    return `  ${index + 1}. ${says}${formatNames(names, services.length)}\n`;
+  const lines = steps.map(({ description, services: names }, index) => {
+    return `  ${index + 1}. ${description}${formatNames(names, services.length)}\n`;
   });
   return lines.length === 0 ? "" : `\nDo these first\n${lines.join("")}`;
 }
@@ -210,15 +210,15 @@ function listLinesToCopy(finding: ItemResult, service: string, now: Timestamp): 
 function explain(finding: ItemResult, service: string, report: Report): string {
   const { item, place, until, result } = finding;
   const lines = [
-    `${symbols[result]} ${result}: ${item.says} [${item.id}]`,
-    `    found     ${capitalize(finding.says)}${place === undefined ? "" : ` (${place.path}:${place.line})`}`,
+    `${symbols[result]} ${result}: ${item.description} [${item.id}]`,
+    `    found     ${capitalize(finding.message)}${place === undefined ? "" : ` (${place.path}:${place.line})`}`,
     ...(finding.link === undefined ? [] : [`    see       ${finding.link}`]),
     ...(until === undefined || result === "expired" ? [] : [`    until     ${formatDate(until)}`]),
     `    evidence  ${capitalize(item.evidence)}${item.validDays === undefined ? "" : ` Valid for ${item.validDays} days.`}`,
     ...(item.claim === undefined
       ? []
       : [
-          `    why       ${item.claim.says}`,
+          `    why       ${item.claim.description}`,
           `              ${item.claim.command ?? `fieldbook verify ${item.claim.id}`}`,
         ]),
     ...(item.chapter === undefined ? [] : [formatChapterReference(report, item.chapter)]),
@@ -254,7 +254,8 @@ export function formatMarkdownReport(report: Report): string {
   const formatRow = (finding: ItemResult, details: string): string => {
     const { item } = finding;
     const page = getChapterUrl(report, item.chapter);
-    const itemText = page === undefined ? escapeMarkdown(item.says) : `[${escapeMarkdown(item.says)}](${page})`;
+    const itemText =
+      page === undefined ? escapeMarkdown(item.description) : `[${escapeMarkdown(item.description)}](${page})`;
     return `| ${getOutcome(finding, report)} | ${itemText} | ${escapeMarkdown(capitalize(details))} |\n`;
   };
   const formatTable = (rows: readonly string[]): string =>
@@ -293,7 +294,7 @@ export function formatJsonReport(report: Report): string {
     results: findings.map((finding) => ({
       item: finding.item.id,
       result: finding.result,
-      found: finding.says,
+      found: finding.message,
       settle: findSettlement(finding, service, report.now),
       place: finding.place,
       at: finding.collected === undefined ? undefined : formatDate(finding.collected),
@@ -301,7 +302,7 @@ export function formatJsonReport(report: Report): string {
       endsSoon: expiresSoon(finding, report.now, report.soonDays),
       link: finding.link,
       generated: finding.generated,
-      says: finding.item.says,
+      description: finding.item.description,
       evidence: finding.item.evidence,
       chapter: finding.item.chapter?.id,
       claim: finding.item.claim?.id,

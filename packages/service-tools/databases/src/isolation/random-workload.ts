@@ -46,7 +46,7 @@ export async function runRandomWorkload(table: TestTable, seed: number): Promise
   );
   const fullHistory: CheckedHistory = { model: "list-append", consistency: "serializable", events: recorder.events };
   const { verdict, transactions, recorded } = checkHistory(fullHistory);
-  if (verdict.verdict === "unknown") throw new Error(verdict.says);
+  if (verdict.verdict === "unknown") throw new Error(verdict.message);
   if (verdict.verdict !== "violated") {
     const committed = recorder.events.filter(({ type }) => type === "ok").length;
     const detail = `${committed} of ${transactionCount} committed`;

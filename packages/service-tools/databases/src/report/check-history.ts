@@ -15,9 +15,9 @@ export const checkHistory = (history: CheckedHistory): HistoryVerdict =>
  */
 export function findAnomaly(history: CheckedHistory): string | undefined {
   const { verdict } = checkHistory(history);
-  if (verdict.verdict === "unknown") throw new Error(verdict.says);
+  if (verdict.verdict === "unknown") throw new Error(verdict.message);
   if (verdict.verdict !== "violated") return undefined;
   // The checker numbers transactions by their position in the anomaly.
-  const { says, operations } = verdict.contradiction;
-  return says.replaceAll(/\bT(\d+)\b/g, (_, number: string) => `T${operations[Number(number) - 1]! + 1}`);
+  const { says: message, operations } = verdict.contradiction;
+  return message.replaceAll(/\bT(\d+)\b/g, (_, number: string) => `T${operations[Number(number) - 1]! + 1}`);
 }

@@ -248,10 +248,10 @@ export function readConfigFile(source: string, file: string, allowedHosts: reado
   const text = source.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const yaml = parseYaml(text);
   if (!("tree" in yaml)) {
-    throw new DeclarationError(yaml.map(({ at, says, hint }) => ({ file, ...at, path: "", says, hint })));
+    throw new DeclarationError(yaml.map(({ at, message, hint }) => ({ file, ...at, path: "", message, hint })));
   }
   const context = new ParseContext(file, { service: [], source: [], zone: [], credential: [] });
-  for (const { at, says, hint } of yaml.diagnostics) context.reject(at, "", says, hint);
+  for (const { at, message, hint } of yaml.diagnostics) context.reject(at, "", message, hint);
   const config = createFileReader(createJsonReader(text), allowedHosts).read(yaml.tree, "", context);
   if (config === undefined || context.problems.length > 0) throw new DeclarationError(context.sortedProblems());
   return config;

@@ -45,7 +45,7 @@ const booth = defineNode<State, Requests, Replies>({
 const tickets = defineSystem<State, Requests, Replies, undefined>({
   id: "tickets",
   title: "Tickets",
-  says: "Booths give out tickets.",
+  description: "Booths give out tickets.",
   leavesOut: "The buyers.",
   source: "none",
   node: booth,
@@ -55,8 +55,12 @@ const tickets = defineSystem<State, Requests, Replies, undefined>({
   operations: 1,
   workload: () => ({ clients: 1, timeout: 100_000, next: () => undefined, complete: () => ({ outcome: "ok" }) }),
   survives: [],
-  properties: [{ id: "none", says: "Nothing is checked here.", judge: () => ({ verdict: "holds", says: "" }) }],
-  mutants: [{ id: "forgets", says: "Nothing is on disk.", seen: "", node: (node) => ({ ...node, durable: [] }) }],
+  properties: [
+    { id: "none", description: "Nothing is checked here.", judge: () => ({ verdict: "holds", message: "" }) },
+  ],
+  mutants: [
+    { id: "forgets", description: "Nothing is on disk.", seen: "", node: (node) => ({ ...node, durable: [] }) },
+  ],
 });
 
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-node-"));

@@ -51,7 +51,7 @@ export interface Observations {
   readonly problem: Problem | undefined;
   readonly warnings: readonly string[];
   /** An explanation for each request type that never succeeded. */
-  readonly failures: ReadonlyMap<string, Pick<Problem, "says" | "log">>;
+  readonly failures: ReadonlyMap<string, Pick<Problem, "message" | "log">>;
   /** The end of the log of a node that had stopped responding when the run ended. */
   readonly unresponsiveLog: readonly string[];
   /** The number of messages between nodes, including services. */
@@ -207,13 +207,13 @@ export class Cluster implements ExternalNodes {
 
   /** Records that the engine aborted the run because too many events happened at one instant. */
   recordLivelock(): void {
-    const says = this.#traffic.describeBurst(mostAtOnce, "at once");
+    const message = this.#traffic.describeBurst(mostAtOnce, "at once");
     const hint =
       "Nodes should only forward messages they haven't seen, and back off before resending. If yours do, this machine is too slow for this many nodes.";
     this.#problem ??=
       this.#options.clock === "real"
-        ? { kind: "error", says: `${says}. ${hint}`, log: [] }
-        : { kind: "needs-real-time", says, log: [] };
+        ? { kind: "error", message: `${message}. ${hint}`, log: [] }
+        : { kind: "needs-real-time", message, log: [] };
   }
 
   #observe(): Observations {
@@ -230,7 +230,7 @@ export class Cluster implements ExternalNodes {
       problem: this.#problem,
       warnings,
       failures: new Map(
-        failures.map(([type, { node: name, says }]) => [type, getProgram(name).problem("failed", says)]),
+        failures.map(([type, { node: name, message }]) => [type, getProgram(name).problem("failed", message)]),
       ),
       unresponsiveLog: node === undefined ? [] : getProgram(node).problem("failed", "").log,
       betweenNodes: this.#traffic.total,
@@ -243,9 +243,9 @@ export class Cluster implements ExternalNodes {
 
   /** Counts a message between nodes. A storm only aborts virtual time, because a real-time run ends on schedule anyway. */
   #count(src: string, { type }: AnyBody, ctx: ProgramContext): void {
-    const says = this.#traffic.add(src, type, ctx.monotonic());
-    if (says === undefined || this.#options.clock === "real") return;
-    throw new ProblemError({ kind: "needs-real-time", says, log: [] });
+    const message = this.#traffic.add(src, type, ctx.monotonic());
+    if (message === undefined || this.#options.clock === "real") return;
+    throw new ProblemError({ kind: "needs-real-time", message, log: [] });
   }
 
   /** Runs a handler and records any problem it throws. Once there's a problem, every handler aborts the run. */

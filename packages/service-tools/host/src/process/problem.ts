@@ -7,10 +7,10 @@ export interface Problem {
    */
   readonly kind: "failed" | "error" | "needs-real-time";
   /** One sentence, using the engine's node names. */
-  readonly says: string;
+  readonly message: string;
   /** The last lines of the program's log. */
   readonly log: readonly string[];
-  /** Returns `says` with the program's exit status, which Node.js only learns once the event loop runs again. */
+  /** Returns `message` with the program's exit status, which Node.js only learns once the event loop runs again. */
   readonly withExitStatus?: () => Promise<string>;
 }
 
@@ -20,7 +20,7 @@ export class ProblemError extends Error {
   readonly problem: Problem;
 
   constructor(problem: Problem) {
-    super(problem.says);
+    super(problem.message);
     this.problem = problem;
   }
 }
@@ -36,6 +36,6 @@ export function toProblem(error: unknown): Problem | undefined {
   if (error instanceof ProblemError) return error.problem;
   const { code } = error as NodeJS.ErrnoException;
   if (code !== "EMFILE" && code !== "ENFILE") return undefined;
-  const says = "Too many open files. Test fewer nodes, or raise the limit first: ulimit -n 65536.";
-  return { kind: "error", says, log: [] };
+  const message = "Too many open files. Test fewer nodes, or raise the limit first: ulimit -n 65536.";
+  return { kind: "error", message, log: [] };
 }

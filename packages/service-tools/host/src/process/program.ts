@@ -133,8 +133,8 @@ export class Program {
   }
 
   /** Creates a problem that includes the end of this program's log. */
-  problem(kind: Problem["kind"], says: string): Problem {
-    return { kind, says, log: readLogTail(this.log) };
+  problem(kind: Problem["kind"], message: string): Problem {
+    return { kind, message, log: readLogTail(this.log) };
   }
 
   /** Kills the process and its descendants. */

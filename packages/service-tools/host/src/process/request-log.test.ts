@@ -7,7 +7,7 @@ const explain = (isBusy: boolean, ...sent: readonly AnyBody[]): readonly unknown
   const requests = new RequestLog();
   requests.recordRequest("c1", "n1", { type: "echo", msg_id: 1 });
   const warnings = sent.map((body) => requests.recordResponse("n1", "c1", body));
-  return [requests.failures(() => isBusy).get("echo")?.says, ...warnings];
+  return [requests.failures(() => isBusy).get("echo")?.message, ...warnings];
 };
 
 const reply = (id?: unknown): AnyBody => ({ type: "echo_ok", in_reply_to: id }) as AnyBody;
@@ -30,8 +30,8 @@ test("shows the ignored request if the node responded to others", () => {
   requests.recordRequest("c1", "n1", { type: "send", msg_id: 1 });
   requests.recordRequest("c1", "n1", { type: "poll", msg_id: 2, offsets: { 3: 0 } });
   requests.recordResponse("n1", "c1", reply(1));
-  const says = 'n1 responded to other requests, but not “{"type":"poll","msg_id":2,"offsets":{"3":0}}”.';
-  expect([...requests.failures(() => false)]).toEqual([["poll", { node: "n1", says }]]);
+  const message = 'n1 responded to other requests, but not “{"type":"poll","msg_id":2,"offsets":{"3":0}}”.';
+  expect([...requests.failures(() => false)]).toEqual([["poll", { node: "n1", message }]]);
 });
 
 test("warns about a duplicate response", () => {

@@ -4,7 +4,7 @@ import { quote } from "./problem.ts";
 /** The reason a request failed. */
 interface Failure {
   readonly node: string;
-  readonly says: string;
+  readonly message: string;
 }
 
 interface Request {
@@ -55,8 +55,8 @@ export class RequestLog {
     const requestType = request.body.type;
     if (type !== "error") this.#succeeded.add(requestType);
     else if (!this.#rejections.has(requestType)) {
-      const says = `${node} returned the error ${quote(JSON.stringify({ code: body["code"], text: body["text"] }))}.`;
-      this.#rejections.set(requestType, { node, says });
+      const message = `${node} returned the error ${quote(JSON.stringify({ code: body["code"], text: body["text"] }))}.`;
+      this.#rejections.set(requestType, { node, message });
     }
     return undefined;
   }
@@ -67,8 +67,8 @@ export class RequestLog {
     for (const { node, body, hasResponse } of this.#requests.values()) {
       const { type } = body;
       if (hasResponse || failures.has(type) || this.#succeeded.has(type)) continue;
-      const says = this.#unmatched.get(node) ?? `${node} ${this.#explainSilence(node, body, isBusy)}.`;
-      failures.set(type, { node, says });
+      const message = this.#unmatched.get(node) ?? `${node} ${this.#explainSilence(node, body, isBusy)}.`;
+      failures.set(type, { node, message });
     }
     for (const type of this.#succeeded) failures.delete(type);
     return failures;

@@ -68,8 +68,8 @@ export class VirtualScheduler implements Scheduler {
     const measured = time - (this.#clientsStartedAt ?? time);
     const isTooSlow = measured > this.#timeout / 8 && measured * (end - start) > this.#timeout * (now - start);
     if (!isTooSlow && time - this.#launchedAt <= this.#timeout) return;
-    const says = `virtual time would take more than ${Math.round(this.#timeout / 1_000_000)} s (see --timeout)`;
-    throw new ProblemError({ kind: "needs-real-time", says, log: [] });
+    const message = `virtual time would take more than ${Math.round(this.#timeout / 1_000_000)} s (see --timeout)`;
+    throw new ProblemError({ kind: "needs-real-time", message, log: [] });
   }
 }
 
@@ -109,8 +109,8 @@ export class RealScheduler implements Scheduler {
       const starting = this.#members.find(({ isReady }) => !isReady);
       const time = this.#time.now(until, starting === undefined);
       if (this.#time.isOverloaded) {
-        const says = "Fieldbook couldn't keep up with the nodes on this machine. Use a lower --rate or fewer nodes.";
-        throw new ProblemError({ kind: "error", says, log: [] });
+        const message = "Fieldbook couldn't keep up with the nodes on this machine. Use a lower --rate or fewer nodes.";
+        throw new ProblemError({ kind: "error", message, log: [] });
       }
       // Polling many programs takes longer than handling an event, and due events shouldn't wait for it.
       if (time >= until && readWallTime() - this.#polledAt < busyPollInterval) return undefined;

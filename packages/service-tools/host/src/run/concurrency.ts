@@ -20,13 +20,13 @@ export type ConcurrencyCheck =
  * failure only counts if it also happens in real time.
  */
 export function checkConcurrentHandlers(base: Harness, seed: number): ConcurrencyCheck {
-  const { lasts: testDuration, rate } = base.config;
+  const { duration: testDuration, rate } = base.config;
   const duration = Math.min(testDuration, maxDuration, Math.ceil((1_000_000 * maxRequests) / rate));
-  const config = { ...base.config, lasts: duration, faults: [], batched: true };
+  const config = { ...base.config, duration, faults: [], batched: true };
   const harness = base.withConfig(config);
   const run = harness.run(seed);
   if (run.result === undefined) {
-    const problem = run.problem?.says.replace(/\.$/, "") ?? "the run didn't finish";
+    const problem = run.problem?.message.replace(/\.$/, "") ?? "the run didn't finish";
     return {
       outcome: "inconclusive",
       reason: `Races between handlers weren't checked: ${problem}. To get a verdict, add --clock real.`,
@@ -37,6 +37,6 @@ export function checkConcurrentHandlers(base: Harness, seed: number): Concurrenc
   const { result: confirmation } = base.withConfig(config, "real").run(seed);
   if (confirmation?.verdict === "violated" && confirmation.property === property)
     return { outcome: "failed", harness, run };
-  const reason = `A run that delivered concurrent messages together failed in virtual time but not in real time: ${checkRun(run).says} The cause is either a rare race or code that expects the clock to advance between messages. To get a verdict, add --clock real.`;
+  const reason = `A run that delivered concurrent messages together failed in virtual time but not in real time: ${checkRun(run).message} The cause is either a rare race or code that expects the clock to advance between messages. To get a verdict, add --clock real.`;
   return { outcome: "inconclusive", reason };
 }

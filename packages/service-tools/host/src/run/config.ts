@@ -12,7 +12,7 @@ export interface TestConfig {
   /** Requests per second across all clients. */
   readonly rate: number;
   /** How long clients send requests. */
-  readonly lasts: Microseconds;
+  readonly duration: Microseconds;
   readonly latency: Microseconds;
   readonly latencyKind: "constant" | "uniform" | "exponential";
   readonly topology: string;

@@ -117,8 +117,8 @@ function describeReplays({ replays, reproduced }: Reproduction): string {
 }
 
 /** Wakeups are an implementation detail. The messages that a program sends already show what it did. */
-const isWakeup = ({ says }: TimelineLine): boolean =>
-  /\bwake\b/.test(says) && /\btimer\b/.test(says) && !says.includes(" from ");
+const isWakeup = ({ description }: TimelineLine): boolean =>
+  /\bwake\b/.test(description) && /\btimer\b/.test(description) && !description.includes(" from ");
 
 /** @param harness If given, the run is repeated to find out which lost or delayed messages matter. */
 function buildTimeline(
@@ -139,8 +139,8 @@ function buildTimeline(
       condenseTimeline(all, keyTimes),
     );
     const timeline = explained.lines.map(
-      ({ time, where, says }) =>
-        `${(time / 1_000).toFixed(1).padStart(9)} ms  ${rename(where.padEnd(3))} ${rename(says)}`,
+      ({ time, where, description }) =>
+        `${(time / 1_000).toFixed(1).padStart(9)} ms  ${rename(where.padEnd(3))} ${rename(description)}`,
     );
     return { timeline, neededMessages: explained.needed.map(rename) };
   } catch (error) {

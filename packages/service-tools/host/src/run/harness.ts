@@ -57,7 +57,7 @@ export class Harness {
   readonly system: System;
 
   constructor(workload: Workload, config: TestConfig, clock: Clock, options: HarnessOptions) {
-    const { names, clients, rate, lasts: duration, latency } = config;
+    const { names, clients, rate, duration, latency } = config;
     const settings = toTestSettings(config);
     const start = milliseconds(1_000) + 20 * latency;
     this.config = config;
@@ -98,7 +98,7 @@ export class Harness {
 
   /** Runs the test case that a seed generates. */
   run(seed: number, options?: SystemRunOptions): RunResult {
-    const { faults, names, lasts: duration, faultInterval } = this.config;
+    const { faults, names, duration, faultInterval } = this.config;
     const nodes = names.map((_, index) => `n${index + 1}`);
     const window = { from: this.clientsStart, until: this.clientsStart + duration, interval: faultInterval, nodes };
     const scheduled = "given" in faults ? faults.given : generateFaults(faults, seed, window);
@@ -151,9 +151,9 @@ export class Harness {
       return isPaging ? "paging" : "stuck";
     });
     if (!states.includes("paging") || states.includes("stuck")) return result;
-    const says =
+    const message =
       "The final reads were still making progress when time ran out. Return more per response, or use a lower --rate or --time-limit.";
-    return { ...result, verdict: "unknown", property: "", says };
+    return { ...result, verdict: "unknown", property: "", message };
   }
 }
 
@@ -167,17 +167,7 @@ function markStateChanges(result: SystemRun): SystemRun {
 }
 
 function toTestSettings(config: TestConfig): TestSettings {
-  const {
-    names,
-    clients,
-    rate,
-    lasts: duration,
-    latency,
-    keyCount,
-    maxTxnLength,
-    maxWritesPerKey,
-    consistency,
-  } = config;
+  const { names, clients, rate, duration, latency, keyCount, maxTxnLength, maxWritesPerKey, consistency } = config;
   return {
     nodes: names.length,
     clients,

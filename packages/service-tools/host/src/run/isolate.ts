@@ -43,7 +43,7 @@ export function planIsolatedRun(
     ...finalCalls.map(({ client, k }) => ({ client, k, at: healedAt })),
   ];
   return {
-    harness: harness.withConfig({ ...config, lasts: healedAt - clientsStart, planned: operations }),
+    harness: harness.withConfig({ ...config, duration: healedAt - clientsStart, planned: operations }),
     plan: { ...plan, faults, script, healedAt, until: healedAt + milliseconds(30_000), recovers: false },
   };
 }

@@ -60,7 +60,7 @@ export const testProgram = (
       args: [],
       ...configureNodes(1),
       rate: 10,
-      lasts: 1_000_000,
+      duration: 1_000_000,
       latency: 0,
       latencyKind: "constant",
       topology: "grid",
@@ -75,5 +75,5 @@ export const testProgram = (
   });
 
 /** Formats the verdict and its explanation so that a failing assertion shows both. */
-export const formatOutcome = ({ verdict, says }: Report): string =>
-  verdict === "passed" ? verdict : `${verdict}: ${says}`;
+export const formatOutcome = ({ verdict, message }: Report): string =>
+  verdict === "passed" ? verdict : `${verdict}: ${message}`;

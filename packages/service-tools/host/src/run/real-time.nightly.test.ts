@@ -19,7 +19,7 @@ test("keeps time moving while nodes reply to each other without a pause", async 
   const report = await testProgram(
     "echo",
     bin,
-    { ...configureNodes(2), clients: 1, rate: 1_000, lasts: 500_000 },
+    { ...configureNodes(2), clients: 1, rate: 1_000, duration: 500_000 },
     real,
   );
   expect(formatOutcome(report)).toBe("passed");
@@ -49,7 +49,7 @@ test("waits for a program that starts slowly while another one talks to it", asy
   const report = await testProgram(
     "echo",
     bin,
-    { ...configureNodes(2), clients: 1, lasts: 300_000 },
+    { ...configureNodes(2), clients: 1, duration: 300_000 },
     { ...real, workload },
   );
   expect(formatOutcome(report)).toBe("passed");
@@ -78,7 +78,7 @@ test("doesn't count its own stall against a client's timeout", async () => {
   const report = await testProgram(
     "echo",
     writeJsNode(echoHandler),
-    { lasts: 8_000_000 },
+    { duration: 8_000_000 },
     { ...real, workload, availability: 1 },
   );
   expect(formatOutcome(report)).toBe("passed");
@@ -158,8 +158,8 @@ test.each([
     `if (++requests === 5 && files.statSync(${starts}).size <= ${crashes}) process.exit(1);\n${echoHandler}`,
     `const files = process.getBuiltinModule("node:fs"); files.appendFileSync(${starts}, "x"); let requests = 0;`,
   );
-  const config = { ...configureNodes(1), clients: 1, rate: 20, lasts: 2_000_000 };
+  const config = { ...configureNodes(1), clients: 1, rate: 20, duration: 2_000_000 };
   const report = await testProgram("echo", bin, config, { ...real, workload });
   expect(report.verdict).toBe(verdict);
-  expect(report.says.includes("a rerun didn't fail")).toBe(verdict === "unknown");
+  expect(report.message.includes("a rerun didn't fail")).toBe(verdict === "unknown");
 });

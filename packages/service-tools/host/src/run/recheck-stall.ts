@@ -22,6 +22,6 @@ export function recheckAfterStall<Run extends CheckedRun>(first: Run, rerun: () 
   if (checked.verdict !== "failed" || !hasStalled) return first;
   const second = rerun();
   if (second.checked.verdict === "failed") return second;
-  const says = `The run failed after Fieldbook itself stalled, and a rerun didn't fail. Try again on a less busy machine. The failure was: ${checked.says}`;
-  return { ...first, checked: { ...checked, verdict: "unknown", says, isViolation: false } };
+  const message = `The run failed after Fieldbook itself stalled, and a rerun didn't fail. Try again on a less busy machine. The failure was: ${checked.message}`;
+  return { ...first, checked: { ...checked, verdict: "unknown", message, isViolation: false } };
 }

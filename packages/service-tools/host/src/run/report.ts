@@ -9,7 +9,7 @@ import type { TestVerdict } from "./verdict.ts";
 export interface Report {
   readonly verdict: TestVerdict["verdict"];
   /** One sentence about `run`. */
-  readonly says: string;
+  readonly message: string;
   /** The last lines of a program's log, if they're relevant. */
   readonly log: readonly string[];
   readonly warnings: readonly string[];
@@ -21,8 +21,8 @@ export interface Report {
   readonly fallbackReason: string | undefined;
   /** How long each acknowledged element took to reach every node, sorted. Empty for most workloads. */
   readonly stableLatencies: readonly Microseconds[];
-  /** The smallest failing run found, if a property was violated. Its `says` may cite different values than `run`. */
-  readonly counterexample: (Counterexample & { readonly says: string }) | undefined;
+  /** The smallest failing run found, if a property was violated. Its `message` may cite different values than `run`. */
+  readonly counterexample: (Counterexample & { readonly message: string }) | undefined;
 }
 
 /** The outcome of the runs, before a failure is explained. */
@@ -43,7 +43,7 @@ export async function buildReport(
   listener: Listener,
 ): Promise<Report> {
   const { harness, run, runs, fallbackReason } = conclusion;
-  const { verdict, says, log, isViolation } = conclusion.checked;
+  const { verdict, message, log, isViolation } = conclusion.checked;
   const { result, config } = run;
   const rename = createNodeRenamer(config.names);
   let counterexample: Report["counterexample"];
@@ -51,11 +51,11 @@ export async function buildReport(
     // This module takes longer to load than most tests take to run.
     const { explainFailure } = await import("./explain.ts");
     const explained = explainFailure(harness, { ...run, result }, shouldShrink, listener);
-    counterexample = { ...explained, says: rename(explained.recording.result.says) };
+    counterexample = { ...explained, message: rename(explained.recording.result.message) };
   }
   const hasPassed = verdict === "passed";
   const warnings = [
-    ...run.warnings.filter((warning) => !says.includes(warning)),
+    ...run.warnings.filter((warning) => !message.includes(warning)),
     ...(hasPassed || run.storm === undefined ? [] : [run.storm]),
     ...describeStalls(run, hasPassed ? notableStall : 0),
     ...conclusion.warnings,
@@ -64,7 +64,7 @@ export async function buildReport(
   const detailed = await run.problem?.withExitStatus?.();
   return {
     verdict,
-    says: rename(detailed === undefined ? says : says.replace(run.problem!.says, () => detailed)),
+    message: rename(detailed === undefined ? message : message.replace(run.problem!.message, () => detailed)),
     log,
     warnings: warnings.map(rename),
     run,

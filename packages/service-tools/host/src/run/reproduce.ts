@@ -15,7 +15,7 @@ export function asSystem(failing: Recording, runPlan: (plan: Plan, seed: number)
     ...failing.system,
     run(plan, seed) {
       const { result, problem } = runPlan(plan, seed);
-      if (result === undefined) throw new SimulationError(problem?.says ?? "The test didn't run.");
+      if (result === undefined) throw new SimulationError(problem?.message ?? "The test didn't run.");
       return result;
     },
   };

@@ -78,7 +78,7 @@ describe("rejects what Maelstrom rejects", () => {
   ])("%s", async (bug, message) => {
     const response = `let out = { src: self, dest: src, body: { type: "echo_ok", echo: body.echo, in_reply_to: body.msg_id } };`;
     const report = await testProgram("echo", writeJsNode(`${response} ${bug}; print(out);`));
-    expect(report).toMatchObject({ verdict: "failed", says: expect.stringContaining(message) as string });
+    expect(report).toMatchObject({ verdict: "failed", message: expect.stringContaining(message) as string });
   });
 
   test("a response to init with the wrong type", async () => {
@@ -109,7 +109,7 @@ test.each(["auto", "real"] as const)(
       await testProgram("echo", writeJsNode('console.error("no luck"); process.exit(3);'), {}, { clock }),
     ).toMatchObject({
       verdict: "failed",
-      says: "n0 exited with code 3 after “echo”.",
+      message: "n0 exited with code 3 after “echo”.",
       log: ["no luck"],
     });
     const report = await testProgram(

@@ -52,7 +52,7 @@ const silent: Listener = { progress() {}, notice() {} };
  *
  * @example
  * const report = await runTest({ workload: broadcast, config, runs: 20 });
- * if (report.verdict === "failed") console.log(report.says, report.counterexample?.timeline);
+ * if (report.verdict === "failed") console.log(report.message, report.counterexample?.timeline);
  */
 export async function runTest(request: TestRequest): Promise<Report> {
   const { workload, replay, shrink = true, listener = silent } = request;
@@ -107,7 +107,7 @@ class Runner {
       if (checked.verdict !== "passed" || runs >= maxRuns) {
         const warnings = run.warnings.length > 0 ? [] : earlierWarnings;
         if (checked.verdict === "passed" && inconclusiveRace !== undefined) {
-          const unknown = { ...checked, verdict: "unknown", says: inconclusiveRace } as const;
+          const unknown = { ...checked, verdict: "unknown", message: inconclusiveRace } as const;
           return { ...common, harness: this.#harness, run, checked: unknown, warnings };
         }
         return { ...common, harness: this.#harness, run, checked, warnings };
@@ -139,13 +139,13 @@ class Runner {
     const harness = this.#harness;
     let reason = harness.clock === "virtual" ? findVirtualTimeBlocker() : undefined;
     if (reason !== undefined && !this.#canFallBack) {
-      return harness.skip({ kind: "needs-real-time", says: capitalize(reason), log: [] });
+      return harness.skip({ kind: "needs-real-time", message: capitalize(reason), log: [] });
     }
     if (reason === undefined) {
       this.#listener.progress(`Seed ${seed}, in ${harness.clock} time...`);
       const run = start(harness);
       if (run.problem?.kind !== "needs-real-time" || !this.#canFallBack) return run;
-      reason = createNodeRenamer(harness.config.names)(run.problem.says);
+      reason = createNodeRenamer(harness.config.names)(run.problem.message);
     }
     this.#fallbackReason = reason;
     this.#listener.notice(`Using real time, because ${reason}.`);
@@ -166,10 +166,10 @@ function checkReplay(saved: SavedTest, run: RunResult, fellBack: boolean): Pick<
   const caveat = "Timing differs in real time, so the bug may still be there. Run the full test again to check.";
   if (fellBack && saved.clock === "virtual") {
     return {
-      checked: { ...result, verdict: "unknown", says: `The saved failure didn't recur. ${caveat}` },
+      checked: { ...result, verdict: "unknown", message: `The saved failure didn't recur. ${caveat}` },
       warnings: [],
     };
   }
-  const says = result.verdict === "passed" ? result.says : `It no longer fails: “${saved.says}”`;
-  return { checked: { ...result, verdict: "passed", says }, warnings: run.clock === "real" ? [caveat] : [] };
+  const message = result.verdict === "passed" ? result.message : `It no longer fails: “${saved.message}”`;
+  return { checked: { ...result, verdict: "passed", message }, warnings: run.clock === "real" ? [caveat] : [] };
 }

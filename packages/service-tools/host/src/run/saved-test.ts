@@ -1,11 +1,13 @@
 import { readCounterexample, writeCounterexample } from "@fieldbook/engine";
 import type { Counterexample, Run } from "@fieldbook/engine";
 import { UserError } from "@fieldbook/kernel";
+import { renameFields } from "@fieldbook/kernel/internal";
 import type { Clock, TestConfig } from "./config.ts";
 import type { Recording } from "./harness.ts";
 import { createNodeRenamer } from "./node-names.ts";
 
-const format = "fieldbook test 1";
+const format = "fieldbook test 2";
+const firstFormat = "fieldbook test 1";
 
 /** The parts of a recorded run that are needed to export it without the program. */
 type SavedRun = Pick<
@@ -22,7 +24,7 @@ export interface SavedTest {
   readonly request: TestConfig;
   readonly clock: Clock;
   readonly verdict: string;
-  readonly says: string;
+  readonly message: string;
   /** Everything needed to replay the run, using the engine's node names. */
   readonly decisions: Counterexample;
   readonly run: SavedRun;
@@ -52,7 +54,7 @@ export function formatSavedTest(recording: Recording): string {
     request: config,
     clock,
     verdict: result.verdict,
-    says: createNodeRenamer(config.names)(result.says),
+    message: createNodeRenamer(config.names)(result.message),
     decisions: writeCounterexample(system, result, ""),
     run: {
       history,
@@ -77,7 +79,7 @@ export function formatSavedTest(recording: Recording): string {
  * @throws UserError if the file is damaged.
  */
 export function parseSavedTest(text: string, path: string): SavedTest | undefined {
-  if (!text.includes(`"${format}"`)) return undefined;
+  if (![format, firstFormat].some((name) => text.includes(`"${name}"`))) return undefined;
   // JSON stores Infinity as null.
   const times = new Set(["returned", "returnedAt"]);
   let saved: SavedTest;
@@ -93,8 +95,14 @@ export function parseSavedTest(text: string, path: string): SavedTest | undefine
   const missing = (["request", "clock", "decisions", "run"] as const).find((part) => saved[part] === undefined);
   if (missing !== undefined)
     throw new UserError(`${path} has no "${missing}". Save the run again with fieldbook test --save.`);
-  readCounterexample(JSON.stringify(saved.decisions));
-  return saved;
+  return { ...upgrade(saved), decisions: readCounterexample(JSON.stringify(saved.decisions)) };
+}
+
+/** Converts a file in the first format. */
+function upgrade(saved: { readonly format: string; readonly request: object }): SavedTest {
+  if (saved.format !== firstFormat) return saved as SavedTest;
+  const request = renameFields(saved.request, { lasts: "duration" });
+  return { ...renameFields(saved, { says: "message" }), format, request } as unknown as SavedTest;
 }
 
 /** Returns a saved test's recorded run, for exporting. */

@@ -5,20 +5,20 @@ const heartbeats = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => ({
     time: from + index,
     where: "n1",
-    says: `receives beat ${from + index}`,
+    description: `receives beat ${from + index}`,
   }));
 
-const responses = Array.from({ length: 100 }, (_, time) => ({ time, where: "c1", says: `generate → ${time}` }));
+const responses = Array.from({ length: 100 }, (_, time) => ({ time, where: "c1", description: `generate → ${time}` }));
 
 const condense = (...args: Parameters<typeof condenseTimeline>): string[] =>
-  condenseTimeline(...args).map(({ says }) => says);
+  condenseTimeline(...args).map(({ description }) => description);
 
 test("leaves a short timeline unchanged", () => {
   expect(condenseTimeline(heartbeats(0, 24), new Set())).toEqual(heartbeats(0, 24));
 });
 
 test("omits repeated messages between nodes but keeps a few client requests", () => {
-  const request = { time: 50, where: "n1", says: "receives “read” from c1" };
+  const request = { time: 50, where: "n1", description: "receives “read” from c1" };
   expect(condense([...heartbeats(0, 50), request, ...heartbeats(51, 39)], new Set())).toEqual([
     "receives beat 0",
     "receives beat 1",
@@ -36,7 +36,7 @@ test("never omits the lines that show the violation", () => {
     "58 lines omitted",
     "generate → 99",
   ]);
-  const distinct = responses.map((line) => ({ ...line, says: "x".repeat(line.time + 1) }));
+  const distinct = responses.map((line) => ({ ...line, description: "x".repeat(line.time + 1) }));
   const lines = condense(distinct, new Set([0]));
   expect(lines.slice(0, 2)).toEqual(["x", "59 lines omitted"]);
   expect(lines).toHaveLength(42);

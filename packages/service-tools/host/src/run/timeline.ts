@@ -11,10 +11,11 @@ const maxRepeats = 3;
 /** The maximum number of lines, not counting those that show the violation. */
 const maxContextLines = 40;
 
-const involvesClient = ({ where, says }: TimelineLine): boolean => /^c\d/.test(where) || /\bc\d+(?!\w)/.test(says);
+const involvesClient = ({ where, description }: TimelineLine): boolean =>
+  /^c\d/.test(where) || /\bc\d+(?!\w)/.test(description);
 
 /** Lines have the same pattern if they differ only in their numbers. */
-const getPattern = ({ says }: TimelineLine): string => says.replaceAll(/\d+/g, "#");
+const getPattern = ({ description }: TimelineLine): string => description.replaceAll(/\d+/g, "#");
 
 /** The times at which the operations that show a violation reached a node or returned. */
 export function collectViolationTimes({ run: { handled }, operations }: SystemRun): ReadonlySet<Microseconds> {
@@ -55,7 +56,11 @@ export function condenseTimeline(
     }
     if (omitted > 0) condensed.pop();
     omitted += 1;
-    condensed.push({ time: line.time, where: "…", says: `${omitted} ${omitted === 1 ? "line" : "lines"} omitted` });
+    condensed.push({
+      time: line.time,
+      where: "…",
+      description: `${omitted} ${omitted === 1 ? "line" : "lines"} omitted`,
+    });
   }
   return condensed;
 }

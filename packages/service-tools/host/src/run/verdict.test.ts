@@ -10,7 +10,9 @@ const call = (calledAt: number, outcome: "ok" | "fail" | "open"): Partial<TimedO
   outcome,
 });
 
-const failures: RunResult["failures"] = new Map([["generate", { says: "n1 didn't respond.", log: ["unknown type"] }]]);
+const failures: RunResult["failures"] = new Map([
+  ["generate", { message: "n1 didn't respond.", log: ["unknown type"] }],
+]);
 
 /** A run in which every property holds and clients were scheduled until time 100. */
 const makeRunWithFaults = (
@@ -18,7 +20,7 @@ const makeRunWithFaults = (
   ...history: readonly Partial<TimedOperation>[]
 ): RunResult =>
   ({
-    result: { run: { history }, plan: { healedAt: 100, faults }, verdict: "holds", says: "" },
+    result: { run: { history }, plan: { healedAt: 100, faults }, verdict: "holds", message: "" },
     failures,
     stalls: [],
   }) as unknown as RunResult;
@@ -41,7 +43,7 @@ test("returns unknown if our own stall may explain low availability", () => {
 test("explains why no request succeeded", () => {
   expect(checkRun(makeRun(call(10, "open")))).toMatchObject({
     verdict: "failed",
-    says: "0 of 1 “generate” requests succeeded. n1 didn't respond.",
+    message: "0 of 1 “generate” requests succeeded. n1 didn't respond.",
     log: ["unknown type"],
   });
 });
@@ -59,7 +61,7 @@ test("allows a shrunk run to consist only of rejected requests", () => {
 });
 
 test("includes the log of a node that stopped responding", () => {
-  const result = { run: { history: [] }, verdict: "violated", property: recoveryProperty, says: "No response." };
+  const result = { run: { history: [] }, verdict: "violated", property: recoveryProperty, message: "No response." };
   const run = { result, failures: new Map(), unresponsiveLog: ["out of memory"] } as unknown as RunResult;
   expect(checkRun(run)).toMatchObject({ verdict: "failed", log: ["out of memory"] });
 });

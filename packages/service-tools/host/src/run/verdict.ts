@@ -7,7 +7,7 @@ import type { RunResult } from "./harness.ts";
 export interface TestVerdict {
   readonly verdict: "passed" | "failed" | "unknown";
   /** One sentence, using the engine's node names. */
-  readonly says: string;
+  readonly message: string;
   /** The last lines of a program's log, if they're relevant. */
   readonly log: readonly string[];
   /** Whether a property was violated, so that the run can be shrunk and printed as a timeline. */
@@ -42,9 +42,9 @@ const isDisrupted = (
   disruptions: readonly { readonly at: Microseconds; readonly until: Microseconds }[],
 ): boolean => disruptions.some(({ at, until }) => at - marginBefore < calledAt && calledAt < until + marginAfter);
 
-const createVerdict = (verdict: TestVerdict["verdict"], says: string, log: readonly string[] = []): TestVerdict => ({
+const createVerdict = (verdict: TestVerdict["verdict"], message: string, log: readonly string[] = []): TestVerdict => ({
   verdict,
-  says,
+  message,
   log,
   isViolation: false,
 });
@@ -53,20 +53,20 @@ const createVerdict = (verdict: TestVerdict["verdict"], says: string, log: reado
 export function checkRun(run: CheckedRun, { availability, isShrunk = false }: CheckOptions = {}): TestVerdict {
   const { result, problem, failures, unresponsiveLog } = run;
   if (problem !== undefined) {
-    const { kind, says, log } = problem;
-    if (kind === "needs-real-time") return createVerdict("unknown", `${says}. Test it with --clock real.`);
-    return createVerdict(kind === "failed" ? "failed" : "unknown", says, log);
+    const { kind, message, log } = problem;
+    if (kind === "needs-real-time") return createVerdict("unknown", `${message}. Test it with --clock real.`);
+    return createVerdict(kind === "failed" ? "failed" : "unknown", message, log);
   }
   if (result === undefined) return createVerdict("unknown", "The test didn't run.");
-  const { plan, verdict, says, property } = result;
+  const { plan, verdict, message, property } = result;
   const { history } = result.run;
   if (verdict === "violated") {
     return {
-      ...createVerdict("failed", says, property === recoveryProperty ? unresponsiveLog : []),
+      ...createVerdict("failed", message, property === recoveryProperty ? unresponsiveLog : []),
       isViolation: true,
     };
   }
-  if (verdict === "unknown") return createVerdict("unknown", says);
+  if (verdict === "unknown") return createVerdict("unknown", message);
   const counts = countOperations(history);
   const neverOk = [...counts].filter(([, { ok }]) => ok === 0).map(([f]) => f);
   const describeNoSuccess = (f: string): string => `0 of ${counts.get(f)!.all} “${f}” requests succeeded`;
@@ -77,14 +77,14 @@ export function checkRun(run: CheckedRun, { availability, isShrunk = false }: Ch
       !isDisrupted(operation, plan.faults),
   );
   if (unexcused !== undefined) {
-    const { says: reason, log } = failures.get(unexcused.f) ?? { says: "", log: [] };
+    const { message: reason, log } = failures.get(unexcused.f) ?? { message: "", log: [] };
     return createVerdict("failed", `${describeNoSuccess(unexcused.f)}. ${reason}`.trimEnd(), log);
   }
   if (neverOk[0] !== undefined) {
     const hint = "Use a longer --time-limit or a higher --rate.";
     return createVerdict("unknown", `${describeNoSuccess(neverOk[0])}, possibly because of faults. ${hint}`);
   }
-  return checkAvailability(result, run, availability ?? 0) ?? createVerdict("passed", says);
+  return checkAvailability(result, run, availability ?? 0) ?? createVerdict("passed", message);
 }
 
 function checkAvailability(

@@ -95,8 +95,8 @@ exec ${writeJsNode(`self = message.dest; setTimeout(() => { ${echoHandler} }, 1_
       { args: [join(dir, "started")], rate: 80 },
       { ...virtual, shrink: true },
     );
-    const { says, timeline, notes } = report.counterexample!;
-    expect(says).toContain("1030");
+    const { message, timeline, notes } = report.counterexample!;
+    expect(message).toContain("1030");
     expect(timeline.filter((line) => line.endsWith("→ 1030"))).toHaveLength(2);
     expect(timeline.length).toBeLessThan(30);
     expect(notes).toEqual(["Reproduced in 0 of 3 replays, so the failure is nondeterministic."]);
@@ -112,7 +112,7 @@ exec ${writeJsNode(`self = message.dest; setTimeout(() => { ${echoHandler} }, 1_
         if (${delay} > 0 && Date.now() - start > 10_000) setTimeout(respond, ${delay}); else respond();`,
         `const log = []; let start; process.stdin.once("data", () => (start = Date.now()));`,
       );
-    const config = { rate: 200, lasts: 4_000_000, keyCount: 1, maxWritesPerKey: 10_000_000 };
+    const config = { rate: 200, duration: 4_000_000, keyCount: 1, maxWritesPerKey: 10_000_000 };
 
     test("page through a long log", async () => {
       expect(formatOutcome(await testProgram("kafka", writeSerialNode(0), config, virtual))).toBe("passed");
@@ -181,7 +181,7 @@ for line in sys.stdin:
         ${createTimer}
         os.read(timer, 8)
     reply(message)`);
-      const report = await testProgram("echo", bin, { rate: 2, lasts: 2_000_000 }, { availability: 1 });
+      const report = await testProgram("echo", bin, { rate: 2, duration: 2_000_000 }, { availability: 1 });
       expect([formatOutcome(report), report.fallbackReason]).toEqual(["passed", `n0 uses a kernel timer (${kind})`]);
     });
 
@@ -217,7 +217,7 @@ async def main():
         last = time.monotonic()
         await asyncio.sleep(0.5)
 asyncio.run(main())`);
-      expect(formatOutcome(await testProgram("echo", threads, { lasts: 2_000_000 }, virtual))).toBe("passed");
+      expect(formatOutcome(await testProgram("echo", threads, { duration: 2_000_000 }, virtual))).toBe("passed");
     });
   });
 });

@@ -25,7 +25,7 @@ const parseOffsetPairs = (value: Value | undefined): readonly (readonly [key: st
  */
 export const committedOffsetsSkipNothing = (settings: TestSettings): Property<unknown> => ({
   id: "committed-offsets-skip-nothing",
-  says: "A consumer that resumes from a listed offset doesn't skip any uncommitted message.",
+  description: "A consumer that resumes from a listed offset doesn't skip any uncommitted message.",
   judge({ history }) {
     const logs = Map.groupBy(listEntries(history), ({ log }) => log);
     for (const entries of logs.values()) entries.sort((a, b) => a.offset - b.offset);
@@ -44,11 +44,11 @@ export const committedOffsetsSkipNothing = (settings: TestSettings): Property<un
         const skipped = findSkipped(logs.get(key) ?? [], highest ?? -Infinity, offset);
         if (skipped === undefined) continue;
         const actual = highest === undefined ? "no client had committed one" : `the highest commit was ${highest}`;
-        const says = `${nodeOf(settings, list.client)} listed committed offset ${offset} for log ${key}, but ${actual}. A consumer resuming there would skip offset ${skipped.offset}.`;
-        return { verdict: "violated", says, operations: [skipped.at, index].toSorted((a, b) => a - b) };
+        const message = `${nodeOf(settings, list.client)} listed committed offset ${offset} for log ${key}, but ${actual}. A consumer resuming there would skip offset ${skipped.offset}.`;
+        return { verdict: "violated", message, operations: [skipped.at, index].toSorted((a, b) => a - b) };
       }
     }
-    return { verdict: "holds", says: "No listed offset was ahead of the commits." };
+    return { verdict: "holds", message: "No listed offset was ahead of the commits." };
   },
 });
 

@@ -4,9 +4,9 @@ import { integer, readAnswer, withSchemaCheck } from "./responses.ts";
 import { checkAllNodesRead, collectFinalReads, read } from "./final-reads.ts";
 
 /** @param minDelta The smallest number that a client adds. */
-const counter = (name: string, says: string, minDelta: number): Workload => ({
+const counter = (name: string, description: string, minDelta: number): Workload => ({
   name,
-  says,
+  description,
   call(_settings, _turn, draws) {
     if (draws.below(2, 0) === 0) return read;
     const delta = minDelta + draws.below(5 - minDelta, 1);
@@ -31,7 +31,8 @@ const maxListedAdds = 5;
 
 const correctTotal = (settings: TestSettings): Property<unknown> => ({
   id: "right-total",
-  says: "Ten seconds after the last fault, every node has the sum of all acknowledged adds. Unacknowledged adds may or may not count.",
+  description:
+    "Ten seconds after the last fault, every node has the sum of all acknowledged adds. Unacknowledged adds may or may not count.",
   judge({ history }) {
     const adds = history.filter(({ f }) => f === "add");
     const acknowledgedSum = sum(adds.filter(({ outcome }) => outcome === "ok").map(({ input }) => Number(input)));
@@ -41,10 +42,10 @@ const correctTotal = (settings: TestSettings): Property<unknown> => ({
     for (const { node, at, output } of reads) {
       if (possible.has(Number(output) - acknowledgedSum)) continue;
       const range = open.length === 0 ? "" : ` (${describeRange(acknowledgedSum, open)} with the unacknowledged ones)`;
-      const says = `${node} has a total of ${Number(output)}, but the acknowledged adds sum to ${acknowledgedSum}${range}.`;
+      const message = `${node} has a total of ${Number(output)}, but the acknowledged adds sum to ${acknowledgedSum}${range}.`;
       const added = history.flatMap(({ f, outcome }, index) => (f === "add" && outcome !== "fail" ? [index] : []));
       const operations = added.length <= maxListedAdds ? [...added, at].toSorted((a, b) => a - b) : [at];
-      return { verdict: "violated", says, operations };
+      return { verdict: "violated", message, operations };
     }
     return checkAllNodesRead(settings, reads, `Every node has a total of ${acknowledgedSum}.`);
   },

@@ -5,7 +5,7 @@ import { readAnswer, quoteValue, withSchemaCheck } from "./responses.ts";
 
 export const echo: Workload = {
   name: "echo",
-  says: "nodes echo each request",
+  description: "nodes echo each request",
   call(_settings, _turn, draws) {
     const text = `Please echo ${draws.below(128, 0)}`;
     return { f: "echo", input: text, body: { type: "echo", echo: text } };
@@ -15,15 +15,15 @@ export const echo: Workload = {
     withSchemaCheck(settings, [
       {
         id: "same-text",
-        says: "Every response has the same text as its request.",
+        description: "Every response has the same text as its request.",
         judge({ history }) {
           const mismatch = history.findIndex(
             ({ outcome, input, output }) => outcome === "ok" && !sameValue(input, output ?? null),
           );
-          if (mismatch === -1) return { verdict: "holds", says: "Every response matches its request." };
+          if (mismatch === -1) return { verdict: "holds", message: "Every response matches its request." };
           const { input, output, client } = history[mismatch]!;
-          const says = `${nodeOf(settings, client)} responded to ${quoteValue(input)} with ${quoteValue(output)}.`;
-          return { verdict: "violated", says, operations: [mismatch] };
+          const message = `${nodeOf(settings, client)} responded to ${quoteValue(input)} with ${quoteValue(output)}.`;
+          return { verdict: "violated", message, operations: [mismatch] };
         },
       },
     ]),

@@ -28,7 +28,7 @@ export function checkAllNodesRead(
   successMessage: string,
 ): PropertyResult {
   const responded = new Set(reads.map(({ node }) => node)).size;
-  if (responded === nodes) return { verdict: "holds", says: successMessage };
+  if (responded === nodes) return { verdict: "holds", message: successMessage };
   const hint = clients < nodes ? " Some have no client, so use --concurrency 1n or more." : "";
-  return { verdict: "unknown", says: `Only ${responded} of ${nodes} nodes responded to the final read.${hint}` };
+  return { verdict: "unknown", message: `Only ${responded} of ${nodes} nodes responded to the final read.${hint}` };
 }

@@ -89,7 +89,7 @@ function complete({ f }: Call, reply: AnyBody): Completion {
 /** @param offsetsByClient The consumer offsets for one run. */
 const createKafkaWorkload = (offsetsByClient: ConsumerOffsets): Workload => ({
   name: "kafka",
-  says: "clients append to logs and poll them, and no message is lost, duplicated, or skipped",
+  description: "clients append to logs and poll them, and no message is lost, duplicated, or skipped",
   forOneRun: () => createKafkaWorkload(new ConsumerOffsets()),
   call: (settings, turn, draws) => generateCall(settings, turn, draws, (key) => offsetsByClient.get(turn.client, key)),
   lastCall: (_settings, client) => poll(offsetsByClient.rewind(client), (key) => offsetsByClient.get(client, key)),

@@ -18,7 +18,7 @@ const preconditionFailed = 22;
 
 export const linKv: Workload = {
   name: "lin-kv",
-  says: "clients read, write, and compare-and-set keys, and the history is linearizable",
+  description: "clients read, write, and compare-and-set keys, and the history is linearizable",
   timeout: ({ latency }) => Math.max(10 * latency, milliseconds(1_000)),
   call({ keyCount = defaultKeys }, { k }, draws) {
     const key = keyCount * Math.floor(k / operationsPerKey) + draws.below(keyCount, 0);
@@ -40,15 +40,16 @@ export const linKv: Workload = {
     withSchemaCheck(settings, [
       {
         id: "linearizable",
-        says: "The history is linearizable: one order of all operations explains every response and respects real time.",
+        description:
+          "The history is linearizable: one order of all operations explains every response and respects real time.",
         judge({ history }, explain) {
           const result = checkLinearizable(history, casRegister, { reduce: explain });
-          if (result.verdict === "holds") return { verdict: "holds", says: "The history is linearizable." };
+          if (result.verdict === "holds") return { verdict: "holds", message: "The history is linearizable." };
           if (result.verdict === "unknown") return result;
-          const { says, operations } = result.contradiction;
+          const { says: text, operations } = result.contradiction;
           // A client that times out continues as a new process, but the timeline names clients.
-          const message = nameProcesses(says, (process) => `c${(process % settings.clients) + 1}`);
-          return { verdict: "violated", says: message, operations };
+          const message = nameProcesses(text, (process) => `c${(process % settings.clients) + 1}`);
+          return { verdict: "violated", message, operations };
         },
       },
     ]),

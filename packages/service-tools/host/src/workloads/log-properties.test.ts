@@ -20,7 +20,7 @@ test("detects a message that was read once but is missing from the final polls",
     const history = makeHistory(sent, poll([0, 7]), ...finalPolls);
     return buildLogProperties(settings).flatMap((property) => {
       const result = "judge" in property ? property.judge({ history, nodes: [], endedAt: 0 }, false) : undefined;
-      return result === undefined || result.verdict === "holds" ? [] : [`${result.verdict}: ${result.says}`];
+      return result === undefined || result.verdict === "holds" ? [] : [`${result.verdict}: ${result.message}`];
     });
   };
   expect(checkFinalPolls(poll([0, 7]), { ...poll(), input: [["a", 1]] })).toEqual([]);

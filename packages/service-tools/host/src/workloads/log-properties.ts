@@ -32,9 +32,9 @@ export function* listEntries(history: History): Iterable<LogEntry> {
   }
 }
 
-const createViolation = (says: string, ...operations: readonly number[]): PropertyResult => ({
+const createViolation = (message: string, ...operations: readonly number[]): PropertyResult => ({
   verdict: "violated",
-  says,
+  message,
   operations: [...new Set(operations)].toSorted((a, b) => a - b),
 });
 
@@ -56,14 +56,14 @@ function findConflict(
 
 const oneMessagePerOffset: Property<unknown> = {
   id: "one-message-per-offset",
-  says: "Every client sees the same message at a given offset.",
+  description: "Every client sees the same message at a given offset.",
   judge({ history }) {
     const conflict = findConflict(
       history,
       ({ log, offset }) => valueKey([log, offset]),
       (a, b) => valueKey(a.message) !== valueKey(b.message),
     );
-    if (conflict === undefined) return { verdict: "holds", says: "Each offset has one message." };
+    if (conflict === undefined) return { verdict: "holds", message: "Each offset has one message." };
     const [first, second] = conflict;
     const messages = `${quoteValue(first.message)} and ${quoteValue(second.message)}`;
     return createViolation(
@@ -76,14 +76,14 @@ const oneMessagePerOffset: Property<unknown> = {
 
 const oneOffsetPerMessage: Property<unknown> = {
   id: "one-offset-per-message",
-  says: "A message that was sent once appears in its log once.",
+  description: "A message that was sent once appears in its log once.",
   judge({ history }) {
     const conflict = findConflict(
       history,
       ({ log, message }) => valueKey([log, message]),
       (a, b) => a.offset !== b.offset,
     );
-    if (conflict === undefined) return { verdict: "holds", says: "Each message has one offset." };
+    if (conflict === undefined) return { verdict: "holds", message: "Each message has one offset." };
     const [first, second] = conflict;
     const offsets = `${first.offset} and ${second.offset}`;
     return createViolation(
@@ -96,21 +96,21 @@ const oneOffsetPerMessage: Property<unknown> = {
 
 const noUnexpectedMessages: Property<unknown> = {
   id: "nothing-invented",
-  says: "A log only contains messages that clients sent to it.",
+  description: "A log only contains messages that clients sent to it.",
   judge({ history }) {
     const sent = new Set(history.flatMap(({ f, key = null, input }) => (f === "send" ? [valueKey([key, input])] : [])));
     for (const { log, message, at } of listEntries(history)) {
       if (sent.has(valueKey([log, message]))) continue;
       return createViolation(`Log ${log} contains message ${quoteValue(message)}, which no client sent to it.`, at);
     }
-    return { verdict: "holds", says: "Logs only contain messages that were sent." };
+    return { verdict: "holds", message: "Logs only contain messages that were sent." };
   },
 };
 
 /** Offsets may be sparse, but a consumer continues after the last message it received, so it misses a skipped one. */
 const nothingSkipped: Property<unknown> = {
   id: "nothing-skipped",
-  says: "A poll returns messages in order, starting at the requested offset, without skipping any.",
+  description: "A poll returns messages in order, starting at the requested offset, without skipping any.",
   judge({ history }) {
     const logs = new Map<string, Map<number, LogEntry>>();
     for (const entry of listEntries(history)) {
@@ -140,7 +140,7 @@ const nothingSkipped: Property<unknown> = {
         );
       }
     }
-    return { verdict: "holds", says: "No poll skipped a message." };
+    return { verdict: "holds", message: "No poll skipped a message." };
   },
 };
 
@@ -172,7 +172,7 @@ function lowerBound(numbers: readonly number[], from: number): number {
 
 const sentInOrder: Property<unknown> = {
   id: "sent-in-order",
-  says: "A producer's messages to a log get increasing offsets.",
+  description: "A producer's messages to a log get increasing offsets.",
   judge({ history }) {
     const last = new Map<string, number>();
     for (const [index, operation] of history.entries()) {
@@ -183,10 +183,10 @@ const sentInOrder: Property<unknown> = {
       last.set(producer, index);
       if (previous === undefined || Number(output) > Number(history[previous]!.output)) continue;
       const { input: first, output: offset } = history[previous]!;
-      const says = `A client sent ${showValue(first)} and then ${showValue(input)} to log ${String(key)}, but their offsets are ${String(offset)} and ${String(output)}.`;
-      return createViolation(says, previous, index);
+      const message = `A client sent ${showValue(first)} and then ${showValue(input)} to log ${String(key)}, but their offsets are ${String(offset)} and ${String(output)}.`;
+      return createViolation(message, previous, index);
     }
-    return { verdict: "holds", says: "Later messages got higher offsets." };
+    return { verdict: "holds", message: "Later messages got higher offsets." };
   },
 };
 
@@ -201,12 +201,12 @@ const collectMessages = (polls: History): ReadonlySet<ValueKey> =>
 /** At the end, clients poll every log from the beginning until nothing new comes back. */
 const nothingLost = (settings: TestSettings): Property<unknown> => ({
   id: "nothing-lost",
-  says: "The final polls return every acknowledged message.",
+  description: "The final polls return every acknowledged message.",
   judge({ history }) {
     const polls = history.filter(succeeded("poll"));
     const finalPolls = polls.filter((operation) => isLastCall(settings, operation));
     if (finalPolls.every(({ output }) => !isEmpty(asPollResults(output)))) {
-      return { verdict: "unknown", says: "No client finished its final polls." };
+      return { verdict: "unknown", message: "No client finished its final polls." };
     }
     const polled = collectMessages(finalPolls);
     const lost = history.flatMap((operation, index) => {
@@ -214,12 +214,12 @@ const nothingLost = (settings: TestSettings): Property<unknown> => ({
       return succeeded("send")(operation) && !polled.has(valueKey([key, input])) ? [index] : [];
     });
     const first = lost[0];
-    if (first === undefined) return { verdict: "holds", says: "Every acknowledged message was read." };
+    if (first === undefined) return { verdict: "holds", message: "Every acknowledged message was read." };
     const { key = null, input, output, client } = history[first]!;
     const others = lost.length === 1 ? "" : ` ${lost.length} messages were lost in total.`;
     const qualifier = collectMessages(polls).has(valueKey([key, input])) ? "final " : "";
-    const says = `${nodeOf(settings, client)} acknowledged message ${showValue(input)} at offset ${String(output)} of log ${String(key)}, but no ${qualifier}poll returned it.${others}`;
-    return createViolation(says, first);
+    const message = `${nodeOf(settings, client)} acknowledged message ${showValue(input)} at offset ${String(output)} of log ${String(key)}, but no ${qualifier}poll returned it.${others}`;
+    return createViolation(message, first);
   },
 });
 

@@ -64,13 +64,13 @@ export function readAnswer(reply: AnyBody, type: string, field?: string, schema:
 
 const responsesMatchSchema = (settings: TestSettings): Property<unknown> => ({
   id: "answers-have-their-form",
-  says: "Every response has the expected type and fields.",
+  description: "Every response has the expected type and fields.",
   judge({ history }) {
     const index = history.findIndex(({ outcome, output }) => outcome === "open" && typeof output === "string");
-    if (index === -1) return { verdict: "holds", says: "Every response is well formed." };
+    if (index === -1) return { verdict: "holds", message: "Every response is well formed." };
     const { f, output, client } = history[index]!;
-    const says = `${nodeOf(settings, client)} responded to ${f} with ${String(output)}.`;
-    return { verdict: "violated", says, operations: [index] };
+    const message = `${nodeOf(settings, client)} responded to ${f} with ${String(output)}.`;
+    return { verdict: "violated", message, operations: [index] };
   },
 });
 

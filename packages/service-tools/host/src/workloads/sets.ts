@@ -10,7 +10,7 @@ import { computeStableLatencies } from "./stable-latencies.ts";
 /** A workload whose clients add elements and read all of them. */
 interface GrowOnlySet {
   readonly name: string;
-  readonly says: string;
+  readonly description: string;
   /** The operation that adds an element, and the request field that holds the element. */
   readonly add: string;
   readonly element: string;
@@ -18,9 +18,9 @@ interface GrowOnlySet {
   readonly elements: string;
 }
 
-const growOnlySet = ({ name, says, add, element, elements }: GrowOnlySet): Workload => ({
+const growOnlySet = ({ name, description, add, element, elements }: GrowOnlySet): Workload => ({
   name,
-  says,
+  description,
   call({ clients }, { client, k }, draws) {
     if (draws.below(2, 0) === 0) return read;
     // Unique, and small enough to read in a report.
@@ -38,7 +38,7 @@ const growOnlySet = ({ name, says, add, element, elements }: GrowOnlySet): Workl
 export const broadcast: Workload = {
   ...growOnlySet({
     name: "broadcast",
-    says: "clients broadcast messages, and every node eventually receives all of them",
+    description: "clients broadcast messages, and every node eventually receives all of them",
     add: "broadcast",
     element: "message",
     elements: "messages",
@@ -49,7 +49,7 @@ export const broadcast: Workload = {
 
 export const gSet = growOnlySet({
   name: "g-set",
-  says: "clients add elements to a set, and every node eventually has all of them",
+  description: "clients add elements to a set, and every node eventually has all of them",
   add: "add",
   element: "element",
   elements: "value",
@@ -68,23 +68,23 @@ const collectReads = (
 
 const noUnexpectedValues = (add: string, element: string, settings: TestSettings): Property<unknown> => ({
   id: "nothing-invented",
-  says: "Reads only return values that a client sent.",
+  description: "Reads only return values that a client sent.",
   judge({ history }) {
     const sent = new Set(history.filter(({ f }) => f === add).map(({ input }) => valueKey(input)));
     for (const { at, elements } of collectReads(history)) {
       const unexpected = elements.find((value) => !sent.has(valueKey(value)));
       if (unexpected === undefined) continue;
-      const says = `${nodeOf(settings, history[at]!.client)} returned ${element} ${quoteValue(unexpected)}, which no client sent.`;
-      return { verdict: "violated", says, operations: [at] };
+      const message = `${nodeOf(settings, history[at]!.client)} returned ${element} ${quoteValue(unexpected)}, which no client sent.`;
+      return { verdict: "violated", message, operations: [at] };
     }
-    return { verdict: "holds", says: "Reads only returned values that were sent." };
+    return { verdict: "holds", message: "Reads only returned values that were sent." };
   },
 });
 
 /** Even an unacknowledged element must reach every node once any read has returned it. */
 const reachesAll = (add: string, element: string, settings: TestSettings): Property<unknown> => ({
   id: "reaches-all",
-  says: `Ten seconds after the last fault, every node has each ${element} that was acknowledged or read.`,
+  description: `Ten seconds after the last fault, every node has each ${element} that was acknowledged or read.`,
   judge({ history }) {
     const firstRead = new Map<ValueKey, number>();
     for (const { at, elements } of collectReads(history)) {
@@ -102,9 +102,9 @@ const reachesAll = (add: string, element: string, settings: TestSettings): Prope
       const first = missing[0];
       if (first === undefined) continue;
       const others = missing.length === 1 ? "" : ` It's missing ${missing.length} in total.`;
-      const says = `${node} never received ${element} ${String(first.input)}.${others}`;
+      const message = `${node} never received ${element} ${String(first.input)}.${others}`;
       const operations = [...new Set([...first.operations, at])].toSorted((a, b) => a - b);
-      return { verdict: "violated", says, operations };
+      return { verdict: "violated", message, operations };
     }
     return checkAllNodesRead(settings, reads, `All ${required.length} reached every node.`);
   },

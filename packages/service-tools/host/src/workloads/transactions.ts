@@ -16,12 +16,12 @@ const defaultKeys = 10;
 /** @param write The name of the micro-operation that changes a key. */
 const createTransactionWorkload = (
   name: string,
-  says: string,
+  description: string,
   write: "append" | "w",
   check: (history: History) => TransactionsVerdict,
 ): Workload => ({
   name,
-  says,
+  description,
   call(settings, turn, draws) {
     const txn = generateSteps(settings, turn, draws, write);
     return { f: "txn", input: txn, body: { type: "txn", txn } };
@@ -82,15 +82,15 @@ function generateSteps(
 /** The checkers trust a response, so it has to describe the transaction that was requested. */
 const sameSteps: Property<unknown> = {
   id: "same-steps",
-  says: "Every response repeats its transaction's steps, with the values of its reads filled in.",
+  description: "Every response repeats its transaction's steps, with the values of its reads filled in.",
   judge({ history }) {
     const mismatch = history.findIndex(
       ({ outcome, input, output }) => outcome === "ok" && !isResponseTo(input as readonly Value[], output),
     );
-    if (mismatch === -1) return { verdict: "holds", says: "Every response matches its transaction." };
+    if (mismatch === -1) return { verdict: "holds", message: "Every response matches its transaction." };
     const { input, output } = history[mismatch]!;
-    const says = `The response “${JSON.stringify(output)}” doesn't match its transaction, “${JSON.stringify(input)}”.`;
-    return { verdict: "violated", says, operations: [mismatch] };
+    const message = `The response “${JSON.stringify(output)}” doesn't match its transaction, “${JSON.stringify(input)}”.`;
+    return { verdict: "violated", message, operations: [mismatch] };
   },
 };
 
@@ -107,24 +107,24 @@ const satisfiesLevel = (model: string, check: (history: History) => Transactions
   const level = findIsolationLevel(model)!;
   return {
     id: level,
-    says: `Transactions are ${titleOf(level)}.`,
+    description: `Transactions are ${titleOf(level)}.`,
     judge: ({ history }) => checkLevel(history, level, check(history)),
   };
 };
 
 function checkLevel(history: History, level: IsolationLevel, result: TransactionsVerdict): ReturnType<LevelChecker> {
   const verdict = result.levels[level];
-  if (verdict === "holds") return { verdict, says: `The transactions are ${titleOf(level)}.` };
+  if (verdict === "holds") return { verdict, message: `The transactions are ${titleOf(level)}.` };
   const anomaly = whyViolated(result, level);
   if (verdict === "violated" && anomaly !== undefined) {
     return {
       verdict,
       kind: anomaly.name,
-      says: `The transactions aren't ${titleOf(level)}: ${explainAnomaly(history, anomaly)}`,
+      message: `The transactions aren't ${titleOf(level)}: ${explainAnomaly(history, anomaly)}`,
       operations: anomaly.transactions.toSorted((a, b) => a - b),
     };
   }
-  return { verdict: "unknown", says: `Couldn't determine whether the transactions are ${titleOf(level)}.` };
+  return { verdict: "unknown", message: `Couldn't determine whether the transactions are ${titleOf(level)}.` };
 }
 
 type LevelChecker = Extract<Property<unknown>, { judge: unknown }>["judge"];

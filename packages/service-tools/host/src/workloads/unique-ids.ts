@@ -6,14 +6,14 @@ import { readAnswer, quoteValue, withSchemaCheck } from "./responses.ts";
 
 export const uniqueIds: Workload = {
   name: "unique-ids",
-  says: "nodes generate globally unique IDs",
+  description: "nodes generate globally unique IDs",
   call: () => ({ f: "generate", input: null, body: { type: "generate" } }),
   complete: (_call, reply) => readAnswer(reply, "generate_ok", "id"),
   properties: (settings) =>
     withSchemaCheck(settings, [
       {
         id: "no-id-twice",
-        says: "No ID is generated twice.",
+        description: "No ID is generated twice.",
         judge({ history }) {
           const generated = new Map<ValueKey, number>();
           for (const [index, { outcome, output = null, client }] of history.entries()) {
@@ -29,10 +29,10 @@ export const uniqueIds: Workload = {
               firstNode === secondNode
                 ? `${firstNode} generated it twice`
                 : `${firstNode} and ${secondNode} both generated it`;
-            const says = `ID ${quoteValue(output)} isn't unique: ${detail}.`;
-            return { verdict: "violated", says, operations: [first, index] };
+            const message = `ID ${quoteValue(output)} isn't unique: ${detail}.`;
+            return { verdict: "violated", message, operations: [first, index] };
           }
-          return { verdict: "holds", says: `All ${generated.size} IDs are unique.` };
+          return { verdict: "holds", message: `All ${generated.size} IDs are unique.` };
         },
       },
     ]),

@@ -29,7 +29,7 @@ const run = (workload: Workload, nodes: number, bug?: Bug): SystemRun => {
 const findWorkload = (name: string): Workload => workloads.find((workload) => workload.name === name)!;
 
 it.each(workloads)("passes a correct single node: $name", (workload) => {
-  expect(run(workload, 1)).toMatchObject({ verdict: "holds", says: "All properties hold." });
+  expect(run(workload, 1)).toMatchObject({ verdict: "holds", message: "All properties hold." });
 });
 
 it("treats an unwritten 0 as null, for Go nodes", () => {
@@ -87,8 +87,8 @@ it("leaves empty logs out of the final polls, since a node may reject them", () 
 const withState = workloads.filter(({ name }) => name !== "echo");
 
 it.each(withState)("fails two nodes that don't replicate: $name", (workload) => {
-  const { verdict, says, property } = run(workload, 2);
-  expect({ verdict, property, says }).toMatchSnapshot();
+  const { verdict, message, property } = run(workload, 2);
+  expect({ verdict, property, message }).toMatchSnapshot();
 });
 
 const respondWith = (type: string, fields: object) => (): AnyBody => ({ type, ...fields });
@@ -111,8 +111,8 @@ it.each([
 });
 
 it("truncates a long response", () => {
-  const { says } = run(findWorkload("echo"), 1, { echo: respondWith("echo_ok", { echo: "x".repeat(100_000) }) });
-  expect(says).toMatch(/ with “x{200}…”\.$/);
+  const { message } = run(findWorkload("echo"), 1, { echo: respondWith("echo_ok", { echo: "x".repeat(100_000) }) });
+  expect(message).toMatch(/ with “x{200}…”\.$/);
 });
 
 describe("violations", () => {
@@ -147,8 +147,8 @@ describe("violations", () => {
     ["kafka", "committed offsets 1,000 ahead", { list_committed_offsets: listOffsetsHandler(shiftOffsets(1_000)) }],
     ["txn-rw-register", "no steps", { txn: respondWith("txn_ok", { txn: [] }) }],
   ])("%s: %s", (name, _label, bug) => {
-    const { verdict, property, says } = run(findWorkload(name), 1, bug);
-    expect({ verdict, property, says }).toMatchSnapshot();
+    const { verdict, property, message } = run(findWorkload(name), 1, bug);
+    expect({ verdict, property, message }).toMatchSnapshot();
   });
 });
 
@@ -160,6 +160,6 @@ it("names clients as the timeline does, even after they time out", () => {
   const [, linearizable] = findWorkload("lin-kv").properties({ clients: 4 } as TestSettings);
   const { judge } = linearizable as { judge: (outcome: object, explain: boolean) => unknown };
   expect(judge({ history }, true)).toMatchObject({
-    says: "c2 read nothing from key 0, although c1's write of 1 had been acknowledged.",
+    message: "c2 read nothing from key 0, although c1's write of 1 had been acknowledged.",
   });
 });

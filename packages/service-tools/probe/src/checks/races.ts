@@ -52,7 +52,7 @@ interface Facts {
   read(run: Run): Change[];
 }
 
-type Problem = Pick<Alarm, "needsReview" | "fix" | "topic" | "toFail"> & { readonly says: string };
+type Problem = Pick<Alarm, "needsReview" | "fix" | "topic" | "toFail"> & { readonly message: string };
 
 /** The SQLSTATEs with which a database rejects one of two requests: a serialization failure, or a lock or statement timeout. */
 const databaseRejections = new Set(["40001", "55P03", "57014"]);
@@ -80,7 +80,7 @@ function findRejectedWrite(facts: Facts): Problem | undefined {
   const [loser, winner] = [race.alone[oks.indexOf(false)]!, race.alone[oks.indexOf(true)]];
   const left = listTables(differ(winner ? facts.read(winner) : [], changes));
   const needsReview = !listTables(facts.read(loser)).every((table) => left.includes(table));
-  return { says: "a rejected request changes the data", topic: "rejected", needsReview };
+  return { message: "a rejected request changes the data", topic: "rejected", needsReview };
 }
 
 /** Both requests succeeded, although only one can in series. Example: two people are told that they have seat 4. */
@@ -100,7 +100,7 @@ function findTwoWinners(facts: Facts): Problem | undefined {
   if (!isOnce && areAlike && areDeletes && run.responses.every(({ status }) => status === 204)) return undefined;
   const needsReview = !isOnce && (areAlike || areDeletes);
   return {
-    says: "both succeed, although only one can in series",
+    message: "both succeed, although only one can in series",
     topic: "both-succeed",
     needsReview,
     toFail: "# @once",
@@ -115,11 +115,11 @@ function findServerError({ race, run }: Facts): Problem | undefined {
   if (run.calls.some(({ sqlState }) => sqlState === deadlock)) {
     // The data is intact, and no real client may ever send the changed copy.
     const fix = "Lock rows in the same order in every transaction, or retry the one that's rolled back.";
-    return { says: "they deadlock", topic: "deadlock", needsReview: race.kind === "changed", fix };
+    return { message: "they deadlock", topic: "deadlock", needsReview: race.kind === "changed", fix };
   }
   const needsReview = run.calls.some(({ sqlState = "" }) => databaseRejections.has(sqlState));
   const fix = "Handle the conflict: retry the request's work, or reject it with a 409.";
-  return { says: "one gets a server error", topic: "error", needsReview, fix };
+  return { message: "one gets a server error", topic: "error", needsReview, fix };
 }
 
 /** Returns the response's fields that don't vary between clean runs. */
@@ -142,7 +142,7 @@ function findOverwrittenValue({ race, run, listOks }: Facts): Problem | undefine
     if (!isGenerated || (listOks(order)[1] && second!.get(path) !== value) || !isStored(value, order)) continue;
     const given = run.responses.map((response) => readFields(response).get(path));
     if (given.some((item) => typeof item === "string" && !isStored(item, run)))
-      return { says: `one gets a value for ${path.replace("body.", "")} that isn't stored`, topic: path };
+      return { message: `one gets a value for ${path.replace("body.", "")} that isn't stored`, topic: path };
   }
   return undefined;
 }
@@ -150,7 +150,7 @@ function findOverwrittenValue({ race, run, listOks }: Facts): Problem | undefine
 const showField = (path: string, text: string): string => `${path.replace("body.", "")}=${shorten(text, 40)}`;
 
 const describeSharedValue = (path: string, text: string): Problem => ({
-  says: `both get ${showField(path, text)}`,
+  message: `both get ${showField(path, text)}`,
   topic: path,
   fix: "Respond with the result of the write itself, for example with RETURNING.",
 });
@@ -172,8 +172,8 @@ function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Pr
         const toFail = canDeclare ? `# @unique ${declared}` : undefined;
         return { ...describeSharedValue(path, JSON.stringify(value)), needsReview: !pair[0].isOnce, toFail };
       }
-      const says = `one gets ${showField(path, JSON.stringify(value))}, which it never does in series`;
-      if (!serial.includes(value)) return { says, topic: path, needsReview: true };
+      const message = `one gets ${showField(path, JSON.stringify(value))}, which it never does in series`;
+      if (!serial.includes(value)) return { message, topic: path, needsReview: true };
     }
   }
   return undefined;
@@ -215,11 +215,11 @@ function isMixedRedelivery(facts: Facts): boolean {
   );
 }
 
-function describeRace({ pair, kind }: Race, detail: string, says?: string): Alarm {
+function describeRace({ pair, kind }: Race, detail: string, message?: string): Alarm {
   const { route } = sortByRoute(pair)[1];
   const isOneRoute = pair[0].route === pair[1].route;
   const rival = kind !== "other" ? "itself" : isOneRoute ? `another ${route}` : route;
-  const summary = `races with ${rival}${says === undefined ? "" : `: ${says}`}`;
+  const summary = `races with ${rival}${message === undefined ? "" : `: ${message}`}`;
   const alarm: Alarm = { check: "race", summary, detail: `with ${rival} ${detail}`, pair };
   return isOneRoute ? addSameRouteKey(alarm, detail) : alarm;
 }
@@ -274,8 +274,8 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   ]);
   const detail = isDataRight ? "(responses)" : nameTables(closest!);
   const evidence = { states, changes: closest!, compared: [allowed[differences.indexOf(closest!)]!, changes] as const };
-  const alarms = problems.map(({ says, ...verdict }) => ({
-    ...describeRace(race, detail, says),
+  const alarms = problems.map(({ message, ...verdict }) => ({
+    ...describeRace(race, detail, message),
     ...verdict,
     ...evidence,
   }));

@@ -114,14 +114,14 @@ function refute(
     if (balances === undefined) continue;
     const overdrawn = [...balances].find(([, amount]) => amount < 0);
     if (overdrawn !== undefined) {
-      const says = `Account ${overdrawn[0]} had a negative balance: ${overdrawn[1]}.`;
-      return { operations: [index], says };
+      const message = `Account ${overdrawn[0]} had a negative balance: ${overdrawn[1]}.`;
+      return { operations: [index], says: message };
     }
     const sum = sumAmounts([...balances.values()]);
     total ??= sum;
     if (sum !== total) {
-      const says = `The total balance was ${total}, but a later read added up to ${sum}. Transfers can't change the total.`;
-      return { operations: first === undefined ? [index] : [first, index], says };
+      const message = `The total balance was ${total}, but a later read added up to ${sum}. Transfers can't change the total.`;
+      return { operations: first === undefined ? [index] : [first, index], says: message };
     }
     first ??= index;
   }

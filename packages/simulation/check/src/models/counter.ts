@@ -70,8 +70,8 @@ function refute(
     const max = roundSum((this.initial as number) + possible.up + before.down);
     if (roundSum(output) >= min && roundSum(output) <= max) continue;
     const range = min === max ? `exactly ${min}` : `between ${min} and ${max}`;
-    const says = `A read returned ${output} while the counter was ${range}.`;
-    return { operations: [index], says };
+    const message = `A read returned ${output} while the counter was ${range}.`;
+    return { operations: [index], says: message };
   }
   return undefined;
 }

@@ -85,11 +85,11 @@ function refute(
       const elementChanges = changes.get(valueKey(element)) ?? new ElementChanges(history, element, false);
       const cause = elementChanges.findConflict(index, isPresent);
       if (cause === undefined) continue;
-      const says =
+      const message =
         cause < 0
           ? `${showValue(element)} was ${isPresent ? "found, but nothing had added it" : "not found, but nothing had removed it"}.`
           : `${showValue(element)} was ${isPresent ? "removed" : "added"} before this ${history[index]!.f} began and wasn't ${isPresent ? "added back" : "removed since"}, but it was ${isPresent ? "still found" : "not found"}.`;
-      return { operations: cause < 0 ? [index] : [cause, index].sort((a, b) => a - b), says };
+      return { operations: cause < 0 ? [index] : [cause, index].sort((a, b) => a - b), says: message };
     }
   }
   return undefined;

@@ -87,11 +87,11 @@ function refute(
     const put = puts.get(key) ?? [];
     if (taken.length <= put.length + initialKeys.filter((item) => item === key).length) continue;
     const value = showValue(history[taken[0]!]!.output ?? null);
-    const says =
+    const message =
       put.length === 0
         ? `${value} was dequeued, but it was never enqueued.`
         : `${value} was dequeued ${formatTimes(taken.length)}, but enqueued at most ${formatTimes(put.length)}.`;
-    return { operations: [...put, ...taken].sort((a, b) => a - b), says };
+    return { operations: [...put, ...taken].sort((a, b) => a - b), says: message };
   }
   if (ordering === "process" || initialKeys.length > 0) return undefined;
   const queuedValues = [...puts].flatMap(([key, put]): QueuedValue[] => {
@@ -121,9 +121,9 @@ function findOvertaking(history: History, queuedValues: readonly QueuedValue[]):
     }
     if (last === undefined || later.taken === undefined || history[later.taken]!.returned >= getDequeueTime(last))
       continue;
-    const says = `${showValue(last.value)} was enqueued before ${showValue(later.value)}, but ${showValue(later.value)} was dequeued ahead of it.`;
+    const message = `${showValue(last.value)} was enqueued before ${showValue(later.value)}, but ${showValue(later.value)} was dequeued ahead of it.`;
     const involved = [last.put, later.put, later.taken, last.taken].filter((index) => index !== undefined);
-    return { operations: involved.sort((a, b) => a - b), says };
+    return { operations: involved.sort((a, b) => a - b), says: message };
   }
   return undefined;
 }

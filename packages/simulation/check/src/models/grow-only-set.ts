@@ -101,15 +101,15 @@ function refute(
       const first = added.get(valueKey(element))?.first;
       if (initialKeys.has(valueKey(element))) continue;
       if (first !== undefined && (ordering === "process" || history[first]!.called <= read.returned)) continue;
-      const says = `${showValue(element)} was read, but nothing had added it.`;
-      return { operations: first === undefined ? [index] : [index, first], says };
+      const message = `${showValue(element)} was read, but nothing had added it.`;
+      return { operations: first === undefined ? [index] : [index, first], says: message };
     }
     if (ordering === "process") continue;
     for (const add of done) {
       if (history[add]!.returned >= read.called) break;
       if (observedKeys.has(valueKey(history[add]!.input))) continue;
-      const says = `${showValue(history[add]!.input)} was added before this read began, but the read didn't return it.`;
-      return { operations: [add, index], says };
+      const message = `${showValue(history[add]!.input)} was added before this read began, but the read didn't return it.`;
+      return { operations: [add, index], says: message };
     }
   }
   return undefined;

@@ -57,12 +57,12 @@ function refute(
     for (const index of byCall) {
       while (before < sameKind.length && history[sameKind[before]!]!.returned < history[index]!.called) before += 1;
       if (before < startedByIndex.get(index)! + headStart) continue;
-      const says = acquiring
+      const message = acquiring
         ? "The lock was acquired while it was already held."
         : "The lock was released while it wasn't held.";
       return {
         operations: before === 0 ? [index] : [sameKind[before - 1]!, index].sort((a, b) => a - b),
-        says,
+        says: message,
       };
     }
   }

@@ -107,8 +107,8 @@ test.each<[ModelName, Value | undefined, string, string]>([
     "0 add 1 1..2\n0 remove 1 3..4\n1 contains 1 -> true 5..6",
     "1 was removed before this contains began and wasn't added back, but it was still found.",
   ],
-])("%s from %j explains why %j is a violation", (name, initial, diagram, says) => {
+])("%s from %j explains why %j is a violation", (name, initial, diagram, message) => {
   const model = initial === undefined ? models[name] : startingWith(models[name], initial);
   const history = parseHistory(diagram).map((item) => (item.output === "true" ? { ...item, output: true } : item));
-  expect(checkLinearizable(history, model)).toMatchObject({ verdict: "violated", contradiction: { says } });
+  expect(checkLinearizable(history, model)).toMatchObject({ verdict: "violated", contradiction: { says: message } });
 });

@@ -144,12 +144,12 @@ function refute(
     const isLate = ordering === "real-time" && put.every((entry) => entry >= 0 && history[entry]!.called > returned);
     if (previous.length < put.length && !isLate) continue;
     const value = showValue(output);
-    const says =
+    const message =
       previous.length === 0
         ? `${value} was removed before anything had added it.`
         : `${value} was removed ${previous.length + 1} times, but added only ${put.length === 1 ? "once" : `${put.length} times`}.`;
     const operations = [...put.filter((entry) => entry >= 0), ...previous, index];
-    return { operations: operations.sort((a, b) => a - b), says };
+    return { operations: operations.sort((a, b) => a - b), says: message };
   }
   if (ordering === "process") return undefined;
   const residencies = collectResidencies(history, indexes, asItems(initialItems!));

@@ -24,7 +24,7 @@ export interface StreamOptions {
 export interface StreamVerdict {
   readonly verdict: "holds" | "violated" | "unknown";
   /** The reason, unless the verdict is "holds". */
-  readonly says?: string;
+  readonly message?: string;
   /** The number of operations read so far. */
   readonly operations: number;
 }
@@ -58,20 +58,21 @@ export async function checkRegisterStream(
     }
     if (rest.length > maxLineLength) throw new HistoryError("a stream needs one event per line; this line is too long");
     const limitReached = options.isOver?.(`Checked ${grouped(reader.operations)} operations`) ?? false;
-    if (reader.says !== undefined) return { verdict: "violated", says: reader.says, operations: reader.operations };
+    if (reader.message !== undefined)
+      return { verdict: "violated", message: reader.message, operations: reader.operations };
     if (limitReached === false) continue;
-    const says = `The ${limitReached === true ? "time" : limitReached} limit was reached after ${grouped(reader.operations)} operation${reader.operations === 1 ? "" : "s"}.`;
-    return { verdict: "unknown", says, operations: reader.operations };
+    const message = `The ${limitReached === true ? "time" : limitReached} limit was reached after ${grouped(reader.operations)} operation${reader.operations === 1 ? "" : "s"}.`;
+    return { verdict: "unknown", message, operations: reader.operations };
   }
   reader.read(rest);
-  const { says, operations, hasResults } = reader;
-  if (says === undefined && !hasResults) {
-    return { verdict: "unknown", says: "Nothing to check: no read returned a result.", operations };
+  const { message, operations, hasResults } = reader;
+  if (message === undefined && !hasResults) {
+    return { verdict: "unknown", message: "Nothing to check: no read returned a result.", operations };
   }
-  if (says === undefined && reader.lacksResults) {
-    return { verdict: "unknown", says: `Not every successful read has a result. ${recordResultsHint}`, operations };
+  if (message === undefined && reader.lacksResults) {
+    return { verdict: "unknown", message: `Not every successful read has a result. ${recordResultsHint}`, operations };
   }
-  return says === undefined ? { verdict: "holds", operations } : { verdict: "violated", says, operations };
+  return message === undefined ? { verdict: "holds", operations } : { verdict: "violated", message, operations };
 }
 
 /** Reads complete lines and records the first contradiction. */
@@ -80,7 +81,7 @@ class LineReader {
   readonly #model: typeof register;
   readonly #processes = new Processes();
   #lines = 0;
-  says: string | undefined;
+  message: string | undefined;
   hasResults = false;
   lacksResults = false;
 
@@ -117,7 +118,7 @@ class LineReader {
     { process: name, type, f, key: explicitKey, value: rawValue }: HistoryEvent,
     location: TextLocation,
   ): void {
-    if (this.says !== undefined) return;
+    if (this.message !== undefined) return;
     const kind = type === undefined ? undefined : parseName(type)?.toLowerCase();
     const process = this.#processes.resolveNumber(name, kind === "invoke", location);
     if (process === undefined) return;
@@ -137,7 +138,7 @@ class LineReader {
       : { key: explicitKey, value: undefined };
     if (kind === "ok" && !isWrite && value !== undefined) this.hasResults = true;
     if (kind === "ok" && !isWrite && value === undefined) this.lacksResults = true;
-    this.says = this.#registers.add({
+    this.message = this.#registers.add({
       type: kind as StreamedEvent["type"],
       process,
       isWrite,

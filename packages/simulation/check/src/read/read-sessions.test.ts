@@ -40,7 +40,7 @@ it("uses session order and makes no claim about real time", () => {
   expect(judgeText(twoSessions).transactions?.strongest).toEqual(["strong-session-serializable"]);
   expect(judgeText(twoSessions, { consistency: "strict-serializable" }).verdict).toMatchObject({
     verdict: "unknown",
-    says: expect.stringContaining("doesn't say when transactions began") as string,
+    message: expect.stringContaining("doesn't say when transactions began") as string,
   });
 });
 

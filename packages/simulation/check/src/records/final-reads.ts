@@ -46,7 +46,7 @@ function checkEachKey(
 
 const noFinalRead: RecordsVerdict = {
   verdict: "unknown",
-  says: "No read began after the last update finished. Have every client do a final read.",
+  message: "No read began after the last update finished. Have every client do a final read.",
 };
 
 /** An eventually consistent set: every final read returns all acknowledged elements. */
@@ -105,12 +105,12 @@ function checkCounter(history: History, { updates, finalReads }: KeyOperations):
   for (const amount of listAmounts("open")) {
     sums = new Set([...sums].flatMap((partial) => [partial, roundSum(partial + amount)]));
     if (sums.size > maxSums)
-      return { verdict: "unknown", says: "Too many updates have unknown outcomes to check the sum." };
+      return { verdict: "unknown", message: "Too many updates have unknown outcomes to check the sum." };
   }
   const isPossible = (output: Value | undefined): boolean => typeof output === "number" && sums.has(roundSum(output));
   const badRead = finalReads.find((read) => !isPossible(history[read]!.output));
   if (badRead === undefined) return undefined;
   const { output = null, process } = history[badRead]!;
-  const says = `Process ${process}'s final read returned ${showValue(output)}, but the acknowledged updates add up to ${sum}.`;
-  return violated([badRead], says);
+  const message = `Process ${process}'s final read returned ${showValue(output)}, but the acknowledged updates add up to ${sum}.`;
+  return violated([badRead], message);
 }

@@ -22,16 +22,16 @@ export const longFork: RecordsModel = {
     if (verdict.levels["snapshot-isolation"] === "holds") return { verdict: "holds" };
     const anomaly = whyViolated(verdict, "snapshot-isolation");
     if (anomaly === undefined)
-      return { verdict: "unknown", says: "No verdict: the search for a write order reached its limit." };
+      return { verdict: "unknown", message: "No verdict: the search for a write order reached its limit." };
     const readers = anomaly.transactions.filter((index) => index < history.length);
     const unseen = (anomaly.cycle ?? []).flatMap(({ kind, key }) =>
       kind === "rw" && key !== undefined ? [showValue(key)] : [],
     );
-    const says =
+    const message =
       readers.length === 2 && unseen.length === 2
         ? `One transaction saw the write to ${unseen[1]!} but not the one to ${unseen[0]!}, and another saw the opposite, so neither write can have come first.`
         : explainAnomaly(completed, anomaly);
-    return violated(readers, says);
+    return violated(readers, message);
   },
 };
 

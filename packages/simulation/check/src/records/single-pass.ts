@@ -5,7 +5,7 @@ import type { Contradiction, SearchOptions } from "../verdict.ts";
 export type RecordsVerdict = (
   | { readonly verdict: "holds" }
   | { readonly verdict: "violated"; readonly contradiction: Contradiction }
-  | { readonly verdict: "unknown"; readonly says: string }
+  | { readonly verdict: "unknown"; readonly message: string }
 ) & {
   /** One sentence for each thing that the verdict doesn't cover. */
   readonly warnings?: readonly string[];
@@ -20,11 +20,11 @@ export interface RecordsModel extends RecordedModel {
 }
 
 /** @param operations Indexes into the history, in any order. */
-export const violated = (operations: readonly number[], says: string, anomaly?: string): RecordsVerdict => ({
+export const violated = (operations: readonly number[], message: string, anomaly?: string): RecordsVerdict => ({
   verdict: "violated",
   contradiction: {
     operations: [...new Set(operations)].sort((a, b) => a - b),
-    says,
+    says: message,
     ...(anomaly === undefined ? {} : { anomaly }),
   },
 });

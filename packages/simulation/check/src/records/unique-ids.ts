@@ -25,7 +25,7 @@ export const uniqueIds: RecordsModel = {
       seen.set(valueKey(output), index);
     }
     return seen.size === 0
-      ? { verdict: "unknown", says: "Nothing to check: no ID was generated." }
+      ? { verdict: "unknown", message: "Nothing to check: no ID was generated." }
       : { verdict: "holds" };
   },
 };

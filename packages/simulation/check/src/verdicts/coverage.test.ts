@@ -38,9 +38,9 @@ const unknownCases: readonly (readonly [name: string, text: string, says: string
   ["a drain leaves a value behind", operation("enqueue", "1") + operation("drain", "nil", ":value []"), "may be lost"],
 ];
 
-it.for(unknownCases)("has no verdict if %s", ([, text, says, question]) => {
+it.for(unknownCases)("has no verdict if %s", ([, text, message, question]) => {
   const { verdict, transactions } = judgeText(text, question);
-  expect(verdict).toMatchObject({ verdict: "unknown", says: expect.stringContaining(says) as string });
+  expect(verdict).toMatchObject({ verdict: "unknown", message: expect.stringContaining(message) as string });
   expect(transactions?.strongest ?? []).toEqual([]);
 });
 

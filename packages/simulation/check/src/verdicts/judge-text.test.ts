@@ -34,7 +34,7 @@ it("reports how much it had read at the time limit", () => {
   const line = "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil}\n";
   expect(judgeText(line.repeat(60_000), { model: "register", isOver: () => true }).verdict).toEqual({
     verdict: "unknown",
-    says: "No verdict within the time limit, after reading 5,000 operations.",
+    message: "No verdict within the time limit, after reading 5,000 operations.",
   });
 });
 

@@ -135,10 +135,10 @@ export function judgeParsed(parsed: ParsedText): HistoryVerdict {
   // A violation doesn't count if it depends on the order of events with equal times.
   const { verdict } = check(parseForModel(model, text, question, "overlap"));
   if (verdict.verdict === "violated") return result;
-  const says =
+  const message =
     `The history fails in the order of its lines, but ${verdict.verdict === "holds" ? "passes" : "may pass"} if events with equal times happened in another order. ` +
     "Record more precise times, or number the events (index) if the lines are in order.";
-  return { ...result, verdict: { verdict: "unknown", says, steps: 0 } };
+  return { ...result, verdict: { verdict: "unknown", message, steps: 0 } };
 }
 
 function check({ model, recorded: parsedHistory, question }: ParsedText): HistoryVerdict {
@@ -167,7 +167,7 @@ function withCoverage(outcome: HistoryVerdict): HistoryVerdict {
   if (vacuousReason === undefined || verdict.verdict !== "holds") return warned;
   return {
     ...warned,
-    verdict: { verdict: "unknown", says: vacuousReason, ...("steps" in verdict ? { steps: verdict.steps } : {}) },
+    verdict: { verdict: "unknown", message: vacuousReason, ...("steps" in verdict ? { steps: verdict.steps } : {}) },
     ...(transactions === undefined ? {} : { transactions: withUnproven(transactions, () => true) }),
   };
 }
@@ -189,8 +189,8 @@ function findSequentialModel(name: AnyModelName, initial: Value | undefined): Ch
 }
 
 function buildPartialReadVerdict(parsedHistory: RecordedHistory, limit: Limit, model: string): HistoryVerdict {
-  const says = `No verdict within the ${limit} limit, after reading ${grouped(parsedHistory.history.length)} operations.`;
-  return { recorded: parsedHistory, model, words: ["partially read"], verdict: { verdict: "unknown", says } };
+  const message = `No verdict within the ${limit} limit, after reading ${grouped(parsedHistory.history.length)} operations.`;
+  return { recorded: parsedHistory, model, words: ["partially read"], verdict: { verdict: "unknown", message } };
 }
 
 function checkObject(parsedHistory: RecordedHistory, chosen: ChosenModel, question: Question): HistoryVerdict {
@@ -247,18 +247,18 @@ function toVerdict(
   const levelVerdict = transactions.levels[level];
   if (levelVerdict === "holds") return { verdict: levelVerdict };
   if (levelVerdict === "violated" && anomaly !== undefined) {
-    const says = explainAnomaly(history, anomaly);
-    return { verdict: levelVerdict, contradiction: { operations: anomaly.transactions, says } };
+    const message = explainAnomaly(history, anomaly);
+    return { verdict: levelVerdict, contradiction: { operations: anomaly.transactions, says: message } };
   }
   if (hasNoSessions === true && needsSessions(level)) {
-    const says = `The history has no invocations or processes, so it can't show whether it's ${titleOf(level)}. Check serializable instead.`;
-    return { verdict: "unknown", says };
+    const message = `The history has no invocations or processes, so it can't show whether it's ${titleOf(level)}. Check serializable instead.`;
+    return { verdict: "unknown", message };
   }
   if (isUntimed === true && needsRealTime(level)) {
-    const says = `The history doesn't say when transactions began, so it can't show whether it's ${titleOf(level)}. Check a strong-session level instead.`;
-    return { verdict: "unknown", says };
+    const message = `The history doesn't say when transactions began, so it can't show whether it's ${titleOf(level)}. Check a strong-session level instead.`;
+    return { verdict: "unknown", message };
   }
-  return { verdict: "unknown", says: explainUnknown(transactions, maxSteps) };
+  return { verdict: "unknown", message: explainUnknown(transactions, maxSteps) };
 }
 
 /** Explains why a level has no verdict. */

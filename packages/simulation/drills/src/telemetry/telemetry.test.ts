@@ -16,7 +16,7 @@ services:
     concurrency: 50
     steps: [{ call: { to: orders, timeout: 100 ms, retry: { attempts: 2, backoff: fixed 10 ms } } }]
   orders: { instances: 2, concurrency: 50, steps: [{ work: 20 ms }] }
-incidents: [{ ${fault}, at: 1 min, for: 1 h, says: secret cause }]`,
+incidents: [{ ${fault}, at: 1 min, for: 1 h, description: secret cause }]`,
     "shop.yaml",
   );
   const live = startGraph(graph, 1, { slice: seconds(10), ...telemetryOptions });

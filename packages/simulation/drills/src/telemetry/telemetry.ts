@@ -38,7 +38,9 @@ export type ScalingEvent = GraphRun["events"][number];
 
 /** Lists the autoscalers' decisions so far. */
 export const listScalingEvents = ({ events }: GraphRun): readonly ScalingEvent[] =>
-  events.filter(({ kind }) => kind === "scaling").map((event) => ({ ...event, says: event.says.replace(/\.$/, "") }));
+  events
+    .filter(({ kind }) => kind === "scaling")
+    .map((event) => ({ ...event, description: event.description.replace(/\.$/, "") }));
 
 /**
  * Returns the telemetry of a run that was started with `telemetryOptions` and is paused at `now`.
@@ -55,12 +57,12 @@ export function buildTelemetry(
 ): Telemetry {
   const reader = new MetricReader(run, now, graph.duration);
   const spans = run.spans.filter(({ end }) => end > now - retention && end <= now);
-  const scaling = listScalingEvents(run).map(({ at, about, says }): LogLine => ({
+  const scaling = listScalingEvents(run).map(({ at, about, description }): LogLine => ({
     at,
     level: "INFO",
     service: about,
     instance: "autoscaler",
-    message: says,
+    message: description,
   }));
   const logs = [...buildLogLines(spans), ...scaling, ...buildAuthoredLogs(messages, now)].toSorted(
     (a, b) => b.at - a.at,

@@ -11,7 +11,7 @@ import { shrinkSmallest } from "../shrink/smallest.ts";
 const replicatesFirst: (typeof copiesDefinition.properties)[number] = {
   id: "replicates-first",
   kind: "step",
-  says: "A write is only acknowledged once the replica has it.",
+  description: "A write is only acknowledged once the replica has it.",
   watch:
     () =>
     ({ name }, _nodes, _time, message, event) => {
@@ -39,7 +39,7 @@ it("continues past a protocol deviation and reports the resulting violation", ()
 });
 
 it("reports the first deviation if no outcome is violated", () => {
-  expect(deviationOnly).toMatchObject({ verdict: "violated", says: deviationOnly.step!.says });
+  expect(deviationOnly).toMatchObject({ verdict: "violated", message: deviationOnly.step!.message });
 });
 
 it("stops at the deviation for a plan saved by an older version", () => {
@@ -69,15 +69,15 @@ it("treats a property as an outcome unless it's declared as a step", () => {
 describe("a run that ends with messages in flight", () => {
   const isReplicated: (typeof copiesDefinition.properties)[number] = {
     id: "is-replicated",
-    says: "n2 has the same value as n1.",
+    description: "n2 has the same value as n1.",
     judge: ({ nodes: [first, second] }) =>
       first!.state.value === second!.state.value
-        ? { verdict: "holds", says: "" }
-        : { verdict: "violated", says: "n2 is missing a value." },
+        ? { verdict: "holds", message: "" }
+        : { verdict: "violated", message: "n2 is missing a value." },
   };
   const forwardsForever: NonNullable<typeof copiesDefinition.mutants>[number] = {
     id: "forwards-forever",
-    says: "Updates are forwarded forever.",
+    description: "Updates are forwarded forever.",
     seen: "nowhere",
     node: (correct) => ({
       ...correct,
@@ -94,8 +94,8 @@ describe("a run that ends with messages in flight", () => {
   });
 
   it("reports the in-flight messages if they never stop", () => {
-    const { verdict, says } = system.run(planScene(system, scene, forwardsForever.id), 1);
+    const { verdict, message } = system.run(planScene(system, scene, forwardsForever.id), 1);
     expect(verdict).toBe("violated");
-    expect(says).toMatch(/^n2 is missing a value\. Still in flight: “copy” from n\d to n\d\.$/);
+    expect(message).toMatch(/^n2 is missing a value\. Still in flight: “copy” from n\d to n\d\.$/);
   });
 });

@@ -53,7 +53,7 @@ export class NodeRunner<
   #current = -1;
   readonly #recordViolation = (node: number, watcher: number, found: Violation | string): void => {
     const wording = watcher < 0 ? handlerErrorWording : this.#input.formerWording?.[watcher];
-    this.#services.tracer.add(TraceKind.alarm, node, 0, 0, hashViolation(found, wording), toFinding(found).says);
+    this.#services.tracer.add(TraceKind.alarm, node, 0, 0, hashViolation(found, wording), toFinding(found).message);
   };
 
   constructor(
@@ -308,7 +308,7 @@ export class NodeRunner<
     const node = this.nodes[this.#current];
     if (!(error instanceof SimulationError) || node === undefined) return false;
     if (error.cause instanceof DeterminismError) return false;
-    this.watch.alarm = { watcher: -1, says: error.message, node: node.index, error };
+    this.watch.alarm = { watcher: -1, message: error.message, node: node.index, error };
     this.#recordViolation(node.index, -1, error.message);
     return true;
   }
@@ -317,13 +317,13 @@ export class NodeRunner<
     return this.nodes[this.#services.endpoints.indexOf(name)]!;
   }
 
-  crash(faulted: FaultedNode, durable?: Record<string, unknown>, says = ""): void {
+  crash(faulted: FaultedNode, durable?: Record<string, unknown>, description = ""): void {
     const node = this.nodes[faulted.index]!;
     if (!node.crash(durable)) return;
     this.#conditions[node.index]!.backlog.length = 0;
     this.#hashes[node.index] = undefined;
     this.#services.tracer.add(TraceKind.crash, node.index, 0, 0, 0, "");
-    this.#services.causes?.record(node.index, this.#services.queue.now, "crash", says);
+    this.#services.causes?.record(node.index, this.#services.queue.now, "crash", description);
     this.#services.recorder.recordDown(node.index, this.#services.queue.now);
   }
 

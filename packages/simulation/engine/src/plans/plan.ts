@@ -79,7 +79,7 @@ const defaultFaultWindow = milliseconds(1_000);
 /** A swarm run is fault-free with probability 1 / N. */
 const faultFreeOneIn = 16;
 /** A run is larger with probability 1 / N, to find bugs that need an extra node, more operations, or longer faults. */
-const largeOneIn = { nodes: 8, operations: 16, chaos: 32 } as const;
+const largeOneIn = { nodes: 8, operations: 16, faultDuration: 32 } as const;
 const largeSizes = Object.keys(largeOneIn);
 const largeMultiplier = 4;
 /** How long a run with no recovery goal may continue after the fault window. */
@@ -137,7 +137,7 @@ export function planRun<State extends object, Requests extends Body, Replies ext
     settings.nodes ?? (isLarge("nodes") ? increaseNodeCount(system.nodes) : system.nodes.default),
   );
   const operations = settings.operations ?? system.operations * (isLarge("operations") ? largeMultiplier : 1);
-  const healedAt = getFaultWindow(system) * (isLarge("chaos") ? largeMultiplier : 1);
+  const healedAt = getFaultWindow(system) * (isLarge("faultDuration") ? largeMultiplier : 1);
   const names = nodeNames(nodes);
   const swarm: Swarm =
     faults === "swarm" && !isFaultFree
@@ -206,8 +206,8 @@ export const untilTheEnd = (plan: Plan): Plan => ({
 });
 
 /** Returns the end of the fault window. */
-export const getFaultWindow = (system: { readonly chaos?: Microseconds }): Microseconds =>
-  system.chaos ?? defaultFaultWindow;
+export const getFaultWindow = (system: { readonly faultDuration?: Microseconds }): Microseconds =>
+  system.faultDuration ?? defaultFaultWindow;
 
 function buildSwarmLimits<State extends object, Requests extends Body, Replies extends Body, Config>(
   system: Definition<State, Requests, Replies, Config>,

@@ -113,28 +113,28 @@ export function checkEachProperty<State extends object, Requests extends Body, R
   { plan, run, checkedRun, alarms, judge }: CheckInput<State>,
 ): Record<string, CheckedProperty> {
   const { alarm } = run;
-  const truncation = alarm?.says ?? (run.ended === "events" ? `The run hit the limit of ${run.events} events.` : "");
-  const createResult = (property: string, verdict: CheckedProperty["verdict"], says: string): CheckedProperty => ({
+  const truncation = alarm?.message ?? (run.ended === "events" ? `The run hit the limit of ${run.events} events.` : "");
+  const createResult = (property: string, verdict: CheckedProperty["verdict"], message: string): CheckedProperty => ({
     verdict: verdict === "holds" && truncation !== "" ? "unknown" : verdict,
     property,
     kind: "",
-    says: verdict === "holds" && truncation !== "" ? truncation : says,
+    message: verdict === "holds" && truncation !== "" ? truncation : message,
     operations: [],
   });
   const checkProperty = (id: string): CheckedProperty => {
     const property = definition.properties.find((candidate) => candidate.id === id);
     if (property !== undefined && "judge" in property) {
       const finding = checkedRun.judge(property, true);
-      return finding.verdict === "holds" ? createResult(id, "holds", finding.says) : finding;
+      return finding.verdict === "holds" ? createResult(id, "holds", finding.message) : finding;
     }
     const found = alarms.get(id);
     if (found !== undefined) return { ...createResult(id, "violated", ""), ...toFinding(found) };
-    if (property !== undefined) return createResult(id, "holds", property.says);
+    if (property !== undefined) return createResult(id, "holds", property.description);
     if (id === errorProperty)
       return createResult(
         id,
         alarm === undefined ? "holds" : "violated",
-        alarm?.says ?? "No handler threw an exception.",
+        alarm?.message ?? "No handler threw an exception.",
       );
     if (id === recoveryProperty) {
       const missing = describeRecoveryFailure(plan, run);
@@ -164,7 +164,7 @@ const allHold: CheckedProperty = {
   verdict: "holds",
   property: "",
   kind: "",
-  says: "All properties hold.",
+  message: "All properties hold.",
   operations: [],
 };
 

@@ -1,3 +1,4 @@
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import type { Observed } from "../simulation/observed.ts";
 import type { Run } from "../simulation/run.ts";
 import type { ResumableRun } from "../simulation/simulate.ts";
@@ -12,7 +13,7 @@ export interface CheckedProperty {
   /** The anomaly type, if the property distinguishes several. */
   readonly kind: string;
   /** A one-sentence explanation, with values from this run. */
-  readonly says: string;
+  readonly message: string;
   /** The code and values. A watcher that returns only a message has none, and neither does a handler's error. */
   readonly violation?: Violation;
   /** History indexes of the conflicting operations. */
@@ -46,8 +47,12 @@ export class CheckedRun<State> {
     if (result.verdict !== "violated") return withPropertyId(property, result);
     this.violationDependsOnState ||= readsStates;
     const inFlight = readsStates && underWay.length > 0 ? ` Still in flight: ${underWay.join(", ")}.` : "";
-    const { code = property.id, values = {}, says } = result;
-    return { ...withPropertyId(property, result), says: `${says}${inFlight}`, violation: { code, values, says } };
+    const { code = property.id, values = {}, message } = result;
+    return {
+      ...withPropertyId(property, result),
+      message: `${message}${inFlight}`,
+      violation: { code, values, message },
+    };
   }
 }
 
@@ -68,7 +73,7 @@ function withPropertyId(property: { readonly id: string }, result: PropertyResul
     verdict: result.verdict,
     property: property.id,
     kind: violated?.kind ?? "",
-    says: result.says,
+    message: result.message,
     operations: violated?.operations ?? [],
   };
 }
@@ -84,8 +89,12 @@ function runCheck(id: string, check: () => PropertyResult): PropertyResult {
     const reason = error instanceof Error ? error.message : String(error);
     throw new Error(`the check for property "${id}" threw an error: ${reason}`, { cause: error });
   }
+  const problem = findRenamedField(result, { says: "message" });
+  if (problem !== undefined) throw new TypeError(`the result of property "${id}" ${problem}.`);
   if (verdicts.has((result as PropertyResult | undefined)?.verdict)) return result;
   const got =
     "then" in (Object(result) as object) ? "a promise (it can't be async)" : (JSON.stringify(result) ?? "nothing");
-  throw new TypeError(`property "${id}" must return { verdict: "holds", "violated", or "unknown", says }; got ${got}`);
+  throw new TypeError(
+    `property "${id}" must return { verdict: "holds", "violated", or "unknown", message }; got ${got}`,
+  );
 }

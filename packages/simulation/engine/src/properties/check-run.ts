@@ -15,7 +15,7 @@ import { createViolation, toFinding } from "./violation.ts";
 /** A run's first protocol deviation. */
 export interface FirstStep {
   readonly property: string;
-  readonly says: string;
+  readonly message: string;
   readonly at: Microseconds;
 }
 
@@ -29,7 +29,7 @@ const holds: CheckedProperty = {
   verdict: "holds",
   property: "",
   kind: "",
-  says: "All properties hold.",
+  message: "All properties hold.",
   operations: [],
 };
 
@@ -50,18 +50,22 @@ export function checkRun<State extends object, Requests extends Body, Replies ex
   }: { plan: Plan; run: Run; checkedRun: CheckedRun<State>; watched: readonly string[]; explain: boolean },
 ): Verdict {
   const { alarm, brokenStep, endedAt } = run;
-  const first = brokenStep && { property: watched[brokenStep.watcher]!, says: brokenStep.says, at: brokenStep.at };
+  const first = brokenStep && {
+    property: watched[brokenStep.watcher]!,
+    message: brokenStep.message,
+    at: brokenStep.at,
+  };
   if (alarm !== undefined) {
-    const { watcher, says, violation } = alarm;
+    const { watcher, message, violation } = alarm;
     // Classify errors by their message, ignoring run-specific numbers.
-    const error = toFormerWording(says, handlerErrorWording);
+    const error = toFormerWording(message, handlerErrorWording);
     const kind = watcher < 0 ? error.slice(error.indexOf(": ") + 2).replaceAll(/\d+/g, "#") : "";
     const property = watched[watcher] ?? errorProperty;
     return {
       verdict: "violated",
       property,
       kind,
-      ...toFinding(violation ?? says),
+      ...toFinding(violation ?? message),
       operations: [],
       ...(first && { step: first }),
     };
@@ -73,7 +77,7 @@ export function checkRun<State extends object, Requests extends Body, Replies ex
       : (checkRecovery(plan, run) ??
         (outcome.verdict === "holds" ? checkLatency(definition, plan, run) : undefined) ??
         outcome);
-  const step = first ?? (finalStep && { property: finalStep.property, says: finalStep.says, at: endedAt });
+  const step = first ?? (finalStep && { property: finalStep.property, message: finalStep.message, at: endedAt });
   if (step === undefined) return result;
   if (result.verdict === "violated") return { ...result, step };
   return first === undefined
@@ -82,7 +86,7 @@ export function checkRun<State extends object, Requests extends Body, Replies ex
         ...holds,
         verdict: "violated",
         property: first.property,
-        ...toFinding(brokenStep!.violation ?? first.says),
+        ...toFinding(brokenStep!.violation ?? first.message),
         step,
       };
 }
@@ -115,7 +119,7 @@ function checkRecovery(plan: Plan, run: Run): CheckedProperty | undefined {
     ? createViolation("never-quiet", "The nodes never stop sending messages.")
     : describeRecoveryFailure(plan, run);
   if (found !== undefined) return { ...holds, verdict: "violated", property: recoveryProperty, ...toFinding(found) };
-  return ended === "events" ? { ...holds, verdict: "unknown", says: "The run hit the event limit." } : undefined;
+  return ended === "events" ? { ...holds, verdict: "unknown", message: "The run hit the event limit." } : undefined;
 }
 
 function checkLatency<State extends object, Requests extends Body, Replies extends Body, Config>(

@@ -40,7 +40,7 @@ const findFirstDeviation = (bug: Bug): string | undefined => {
   const system = defineSystem<State, AddRequest, SumReply, Config>({
     id: "adder",
     title: "",
-    says: "",
+    description: "",
     leavesOut: "",
     source: "",
     node: adder,
@@ -57,11 +57,11 @@ const findFirstDeviation = (bug: Bug): string | undefined => {
     }),
     survives: [],
     properties: [asTheProtocolSays()],
-    mutants: [{ id: "wrong", says: "", seen: "", ...bug }],
+    mutants: [{ id: "wrong", description: "", seen: "", ...bug }],
   });
   expect(runSystem(system, { seed: 1 }).verdict).toBe("holds");
   const faults = [{ kind: "crash", node: "n1", at: 30_000, until: 31_000 }] as const;
-  return runSystem(system, { seed: 1, mutant: "wrong", faults }).step?.says;
+  return runSystem(system, { seed: 1, mutant: "wrong", faults }).step?.message;
 };
 
 const findFirstStep = (node: Bug["node"] & object): string | undefined => findFirstDeviation({ node });

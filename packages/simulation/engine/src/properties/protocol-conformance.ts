@@ -13,7 +13,7 @@ export const asTheProtocolSays = (...formerly: readonly string[]): Property<unkn
   id: protocolProperty,
   formerly,
   kind: "step",
-  says: "Every node follows the protocol.",
+  description: "Every node follows the protocol.",
   formerWording: deviationWording,
   watch: () => (_node, _nodes, _time, _message, event) => event?.deviation,
 });

@@ -37,7 +37,7 @@ const store = defineNode<StoreState, Request, Reply, StoreConfig>({
 const stores = defineSystem<StoreState, Request, Reply, StoreConfig>({
   id: "stores",
   title: "Stores",
-  says: "A minimal key-value store.",
+  description: "A minimal key-value store.",
   leavesOut: "Everything else.",
   source: "none",
   node: store,
@@ -61,8 +61,8 @@ const stores = defineSystem<StoreState, Request, Reply, StoreConfig>({
   recovers: { within: seconds(1), core: () => 2, always: 1 },
   sometimes: [],
   mutants: [
-    { id: "rejects-gets", says: "Rejects every get.", seen: "made up", config: { servesGets: false } },
-    { id: "drops-puts", says: "Stores nothing.", seen: "made up", config: { storesPuts: false } },
+    { id: "rejects-gets", description: "Rejects every get.", seen: "made up", config: { servesGets: false } },
+    { id: "drops-puts", description: "Stores nothing.", seen: "made up", config: { storesPuts: false } },
   ],
 });
 
@@ -80,7 +80,7 @@ describe("a healed system", () => {
   });
 
   it("doesn't have to complete its clients' remaining operations", () => {
-    expect(searchSeeds(stores, { operations: 100 }, 1, 20).found?.says).toBeUndefined();
+    expect(searchSeeds(stores, { operations: 100 }, 1, 20).found?.message).toBeUndefined();
   });
 
   it("must reply to every operation type that failed, however rare", () => {
@@ -104,7 +104,7 @@ describe("a healed system", () => {
     const partition = { kind: "partition", at: 0, until: milliseconds(20), sides: [["c1"], ["n1"]] } as const;
     expect(stores.run(planScene(stores, { ...scene, faults: [partition] }), 1)).toMatchObject({
       property: "recovers",
-      says: "There are no faults after 20.0 ms, but c1's get never gets a response.",
+      message: "There are no faults after 20.0 ms, but c1's get never gets a response.",
     });
   });
 
@@ -123,7 +123,7 @@ interface Listener {
 const greeting = defineSystem<Listener, Body & { readonly type: "hello" }, never, undefined>({
   id: "greeting",
   title: "Greeting",
-  says: "One node greets the others.",
+  description: "One node greets the others.",
   leavesOut: "Everything else.",
   source: "none",
   node: defineNode({
@@ -158,7 +158,7 @@ const greeting = defineSystem<Listener, Body & { readonly type: "hello" }, never
   mutants: [
     {
       id: "forgetful",
-      says: "Nothing is persisted.",
+      description: "Nothing is persisted.",
       seen: "a common bug",
       node: (node) => ({ ...node, durable: [] }),
     },

@@ -58,7 +58,7 @@ const board = defineNode<BoardState, Request, Reply, BoardState["config"]>({
 const boards = defineSystem<BoardState, Request, Reply, BoardState["config"]>({
   id: "boards",
   title: "Boards",
-  says: "A board with one replica.",
+  description: "A board with one replica.",
   leavesOut: "Everything else.",
   source: "none",
   node: board,
@@ -85,13 +85,13 @@ const boards = defineSystem<BoardState, Request, Reply, BoardState["config"]>({
   mutants: [
     {
       id: "replicates-late",
-      says: "Only replicates on the 50 ms retry timer.",
+      description: "Only replicates on the 50 ms retry timer.",
       seen: "made up",
       config: { replicatesImmediately: false },
     },
     {
       id: "replies-before-replicating",
-      says: "Replies immediately and replicates afterward.",
+      description: "Replies immediately and replicates afterward.",
       seen: "made up",
       config: { replicatesImmediately: false, repliesImmediately: true },
     },
@@ -109,11 +109,11 @@ describe("a system with a latency bound", () => {
   ])("%s: is reported as slow, even though it eventually succeeds", (mutant, kind) => {
     const { found } = searchSeeds(boards, { mutant }, 1, 100);
     expect(found).toMatchObject({ property: "prompt", kind, plan: { undisturbed: true, faults: [], clocks: [] } });
-    const { plan, says, run } = shrink(boards, found!).result;
+    const { plan, message, run } = shrink(boards, found!).result;
     expect(plan).toMatchObject({ undisturbed: true, nodes: 2, faults: [] });
     expect(plan.absent ?? []).toEqual([]);
     expect(run.history.length).toBeLessThanOrEqual(2);
-    expect(says).toMatch(/^With no faults, /);
+    expect(message).toMatch(/^With no faults, /);
   });
 
   it("is fault-free in 1 in 16 runs, or whenever calm is set", () => {

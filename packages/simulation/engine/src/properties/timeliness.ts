@@ -18,7 +18,7 @@ export function findLatencyViolation(
 ):
   | {
       readonly kind: "answers" | "settles";
-      readonly says: string;
+      readonly message: string;
       readonly violation?: Violation;
       readonly operations: readonly number[];
     }

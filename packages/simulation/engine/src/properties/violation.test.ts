@@ -38,7 +38,7 @@ const lost = createViolation("lost-key", "{node} lost {key}.", { node: "n1", key
 
 it("reports the code, values, and message", () => {
   expect(runUntil(lost).alarm).toMatchObject({
-    says: "n1 lost 7.",
+    message: "n1 lost 7.",
     violation: { code: "lost-key", values: { key: 7 } },
   });
 });
@@ -56,5 +56,5 @@ it("keeps the hash of a violation that was released as a sentence", () => {
 });
 
 it("inserts values as plain text", () => {
-  expect(createViolation("odd", "{a} {b} {toString}", { a: "{b} $&", b: 0 }).says).toBe("{b} $& 0 {toString}");
+  expect(createViolation("odd", "{a} {b} {toString}", { a: "{b} $&", b: 0 }).message).toBe("{b} $& 0 {toString}");
 });

@@ -1,3 +1,5 @@
+import { findRenamedField } from "@fieldbook/kernel/internal";
+
 export type ViolationValues = Readonly<Record<string, string | number | boolean>>;
 
 /** A violation's identity and its message. Match on `code` and `values`, because the message can change. */
@@ -5,7 +7,7 @@ export interface Violation {
   /** Kebab-case: "two-leaders". */
   readonly code: string;
   readonly values: ViolationValues;
-  readonly says: string;
+  readonly message: string;
 }
 
 /** Replaces each `{name}` in a template with its value. Other braces are left alone. */
@@ -24,9 +26,13 @@ export const fillTemplate = (template: string, values: ViolationValues): string 
 export const createViolation = (code: string, message: string, values: ViolationValues = {}): Violation => ({
   code,
   values,
-  says: fillTemplate(message, values),
+  message: fillTemplate(message, values),
 });
 
 /** Converts a watcher's return value to the fields that runs and results have. */
-export const toFinding = (found: string | Violation): { readonly says: string; readonly violation?: Violation } =>
-  typeof found === "string" ? { says: found } : { says: found.says, violation: found };
+export function toFinding(found: string | Violation): { readonly message: string; readonly violation?: Violation } {
+  if (typeof found === "string") return { message: found };
+  const problem = findRenamedField(found, { says: "message" });
+  if (problem !== undefined) throw new TypeError(`the violation "${found.code}" ${problem}.`);
+  return { message: found.message, violation: found };
+}

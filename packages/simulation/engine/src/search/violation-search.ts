@@ -32,7 +32,7 @@ export function findScriptedViolation(
   system: System,
   { mutant, nodes, faults, ...rest }: SystemSettings,
 ): SystemRun | undefined {
-  const scene = system.harm[mutant ?? ""];
+  const scene = system.counterexamples[mutant ?? ""];
   const { clients: _clients, operations: _operations, ...others } = rest;
   const allowsAnyFaults = faults === undefined || faults === "swarm";
   if (scene === undefined || !allowsAnyFaults || (nodes ?? system.nodes.default) !== system.nodes.default)

@@ -1,9 +1,12 @@
 import { UserError } from "@fieldbook/kernel";
+import { renameFields } from "@fieldbook/kernel/internal";
 import type { System, SystemRun } from "../system/define-system.ts";
 import { encodeEndpoint, toDeliveryKey, readFateKey } from "../network/delivery-schedule.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Plan } from "../plans/plan.ts";
 import type { RunOptions } from "../simulation/run.ts";
+
+const format = "fieldbook counterexample 2";
 
 /** A message with a nonstandard delivery, identified by its link and zero-based sequence number. */
 export interface WrittenMessage {
@@ -19,14 +22,14 @@ export interface WrittenMessage {
  * reproduces after unrelated code changes.
  */
 export interface Counterexample {
-  readonly format: "fieldbook counterexample 1";
+  readonly format: typeof format;
   readonly system: string;
   readonly seed: number;
   readonly plan: Omit<Plan, "fates"> & { readonly messages?: readonly WrittenMessage[] };
   /** The violated property and its details. */
   readonly property: string;
   readonly kind: string;
-  readonly says: string;
+  readonly message: string;
   /** The trace hash when the file was saved. */
   readonly traceHash: string;
   /** A digest of the engine and system sources when the file was saved. */
@@ -48,13 +51,13 @@ export function writeCounterexample(system: System, result: SystemRun, code: str
           .filter(([, delays]) => !(delays.length === 1 && delays[0] === system.calmLatency))
           .map(([key, arrives]) => ({ ...readFateKey(key), arrives }));
   return {
-    format: "fieldbook counterexample 1",
+    format,
     system: system.id,
     seed: result.seed,
     plan: { ...plan, messages },
     property: result.property,
     kind: result.kind,
-    says: result.says,
+    message: result.message,
     traceHash: result.run.traceHash,
     code,
   };
@@ -74,7 +77,7 @@ export interface Replay {
   /** `same` if the trace hash matches. Otherwise `changed`, and `result` says whether the run still fails. */
   readonly match: "same" | "changed";
   /** A summary of whether the failure reproduced and whether the code has changed. */
-  readonly says: string;
+  readonly message: string;
 }
 
 /**
@@ -104,10 +107,10 @@ export function replayCounterexample(
       ? "The code hasn't changed since this counterexample was saved."
       : "The code has changed since this counterexample was saved.";
   const finding = fails
-    ? `It still violates "${result.property}": ${result.says}`
+    ? `It still violates "${result.property}": ${result.message}`
     : describeResult(system, result, savedProperty);
   const runStatus = same ? "The run is identical, event for event." : "Events or node states have changed.";
-  return { result, match: same ? "same" : "changed", says: `${runStatus} ${codeStatus} ${finding}` };
+  return { result, match: same ? "same" : "changed", message: `${runStatus} ${codeStatus} ${finding}` };
 }
 
 /** Returns the current ID of a property that may have been renamed since the file was saved. */
@@ -115,17 +118,17 @@ const resolvePropertyId = ({ properties }: System, name: string): string =>
   properties.find(({ id, formerly }) => id === name || formerly?.includes(name) === true)?.id ?? name;
 
 /** @param savedProperty The property that was violated when the file was saved, or "". */
-function describeResult(system: System, { verdict, property, says }: SystemRun, savedProperty: string): string {
+function describeResult(system: System, { verdict, property, message }: SystemRun, savedProperty: string): string {
   const newViolation = verdict === "violated" ? `It now violates "${property}"` : undefined;
   if (savedProperty === "")
-    return newViolation === undefined ? "Nothing is violated, as before." : `${newViolation}: ${says}`;
+    return newViolation === undefined ? "Nothing is violated, as before." : `${newViolation}: ${message}`;
   if (!system.properties.some(({ id }) => id === savedProperty)) {
     const unchecked = `This version no longer checks "${savedProperty}".`;
-    return newViolation === undefined ? unchecked : `${unchecked} ${newViolation}: ${says}`;
+    return newViolation === undefined ? unchecked : `${unchecked} ${newViolation}: ${message}`;
   }
   return newViolation === undefined
     ? `It no longer violates "${savedProperty}".`
-    : `${newViolation} instead of "${savedProperty}": ${says}`;
+    : `${newViolation} instead of "${savedProperty}": ${message}`;
 }
 
 /**
@@ -143,19 +146,21 @@ export function readCounterexample(text: string): Counterexample {
       `The file isn't valid JSON (${reason}). Create a counterexample with "fieldbook shrink --save".`,
     );
   }
-  const file = expectObject(data, "the file");
-  if (file["format"] !== "fieldbook counterexample 1") {
-    throw new CounterexampleError(
-      `"format" is ${JSON.stringify(file["format"])}; this version reads "fieldbook counterexample 1".`,
-    );
+  const file = upgrade(expectObject(data, "the file"));
+  if (file["format"] !== format) {
+    throw new CounterexampleError(`"format" is ${JSON.stringify(file["format"])}; this version reads "${format}".`);
   }
-  for (const name of ["system", "property", "kind", "says", "traceHash", "code"]) {
+  for (const name of ["system", "property", "kind", "message", "traceHash", "code"]) {
     if (typeof file[name] !== "string") throw createFieldError(name, "a string", file[name]);
   }
   expectCount(file["seed"], "seed");
   checkPlan(expectObject(file["plan"], "plan"));
-  return data as Counterexample;
+  return file as unknown as Counterexample;
 }
+
+/** Converts a file in an older format. */
+const upgrade = (file: Record<string, unknown>): Record<string, unknown> =>
+  file["format"] === "fieldbook counterexample 1" ? { ...renameFields(file, { says: "message" }), format } : file;
 
 function checkPlan(plan: Record<string, unknown>): void {
   for (const name of ["nodes", "clients", "operations", "healedAt", "until"]) expectCount(plan[name], `plan.${name}`);

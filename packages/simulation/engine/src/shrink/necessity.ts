@@ -30,9 +30,9 @@ export interface Necessity {
   /** Whether removing it makes the correct system fail too. */
   readonly correctFails?: true;
   /** A one-sentence result of the run without it. */
-  readonly says: string;
+  readonly message: string;
   /** The different failure that occurs without it, unless that's only a protocol deviation. */
-  readonly harm?: string;
+  readonly otherFailure?: string;
 }
 
 /** Returns the keys of a plan's lost, duplicated, early, and late messages. */
@@ -61,13 +61,13 @@ export function necessityOf(
   const isMutantOnly = !failsWithoutMutant(plan);
   const testRemoval = (without: Plan, part: Necessity["part"]): Necessity => {
     const result = system.run(without, seed);
-    const { verdict, says } = result;
+    const { verdict, message } = result;
     if (isSame(result)) {
       const alsoFails = isMutantOnly && failsWithoutMutant(without);
-      return { part, without: verdict, needed: alsoFails, says, ...(alsoFails ? { correctFails: true } : {}) };
+      return { part, without: verdict, needed: alsoFails, message, ...(alsoFails ? { correctFails: true } : {}) };
     }
     const isVisible = verdict === "violated" && !isStepProperty(system, result.property);
-    return { part, without: verdict, needed: true, says, ...(isVisible ? { harm: says } : {}) };
+    return { part, without: verdict, needed: true, message, ...(isVisible ? { otherFailure: message } : {}) };
   };
   const faults = plan.faults.map((fault, index) =>
     testRemoval(

@@ -111,12 +111,12 @@ interface Origin {
  * Returns the events that happened before the conflicting replies or node states, in Lamport's sense (Time, Clocks, and
  * the Ordering of Events, 1978). Returns undefined if the participants are unknown.
  */
-function findOrigin({ run, operations, says }: SystemRun): Origin | undefined {
+function findOrigin({ run, operations, message }: SystemRun): Origin | undefined {
   const { handled, alarm, endpoints, history, endedAt } = run;
   const past = new Set<number>();
   /** Nodes whose earlier events are all included. */
   const nodes = new Set<number>();
-  const mentioned = (says.match(/\bn\d+\b/g) ?? []).map((name) => endpoints.indexOf(name));
+  const mentioned = (message.match(/\bn\d+\b/g) ?? []).map((name) => endpoints.indexOf(name));
   if (operations.length > 0) {
     for (const [index, { kind, body }] of handled.entries())
       if (kind === "return" && operations.includes(body?.in_reply_to ?? -1)) past.add(index);

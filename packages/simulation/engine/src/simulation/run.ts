@@ -38,7 +38,7 @@ export type { HandledEvent };
 export interface BrokenStep {
   /** The watcher's index. */
   readonly watcher: number;
-  readonly says: string;
+  readonly message: string;
   readonly violation?: Violation;
   readonly node: number;
   readonly at: Microseconds;
@@ -55,7 +55,7 @@ export interface Run {
   /** The violation that stopped the run, and the watcher that reported it. */
   readonly alarm?: {
     readonly watcher: number;
-    readonly says: string;
+    readonly message: string;
     readonly violation?: Violation;
     readonly node: number;
     /** The handler's exception, if one stopped the run. */

@@ -290,7 +290,7 @@ export class Simulation<State extends object, Requests extends Body, Replies ext
             this.#listReachableNodes(),
           )
         : describeDivergence(until - from, this.#listViews());
-    return { reached: false, at: Infinity, missing: violation.says, violation };
+    return { reached: false, at: Infinity, missing: violation.message, violation };
   }
 
   /** Lists the nodes that clients could have reached. */

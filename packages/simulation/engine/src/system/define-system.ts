@@ -32,8 +32,6 @@ import type { NodeCounts, OperatorAction, PropertyKind, SystemDefinition } from 
 import { applyChanges, resolveSettings } from "./system-changes.ts";
 import type { SystemChanges } from "./system-changes.ts";
 import type { NodeMeasures, SystemSetting } from "./system-parts.ts";
-import { toSystemDefinition } from "./system-input.ts";
-import type { SystemInput } from "./system-input.ts";
 import { findSystemProblem } from "./system-problem.ts";
 import { WatcherError } from "../simulation/watcher-error.ts";
 import { createOperationDraws } from "../clients/workload.ts";
@@ -59,7 +57,7 @@ export interface SystemRun extends Verdict {
 export interface System {
   readonly id: string;
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
   readonly leavesOut: string;
   readonly source: string;
   readonly nodes: NodeCounts;
@@ -75,12 +73,12 @@ export interface System {
   readonly properties: readonly {
     readonly id: string;
     readonly formerly?: readonly string[];
-    readonly says: string;
+    readonly description: string;
     readonly kind: PropertyKind;
   }[];
-  readonly mutants: readonly { readonly id: string; readonly says: string; readonly seen: string }[];
+  readonly mutants: readonly { readonly id: string; readonly description: string; readonly seen: string }[];
   /** Scripted runs that cause a violation, keyed by mutant. */
-  readonly harm: Readonly<Record<string, Scene>>;
+  readonly counterexamples: Readonly<Record<string, Scene>>;
   readonly sometimes: readonly string[];
   /** The operator commands that its nodes handle. */
   readonly commands: readonly string[];
@@ -109,7 +107,7 @@ export class SystemError extends UserError {
 
 const toProperty = (property: string, description: string): System["properties"][number] => ({
   id: property,
-  says: description,
+  description,
   kind: "outcome",
 });
 
@@ -119,12 +117,11 @@ const toProperty = (property: string, description: string): System["properties"]
  * @throws SystemError if a field is missing, duplicated, or inconsistent.
  */
 export function defineSystem<State extends object, Requests extends Body, Replies extends Body, Config>(
-  input: SystemInput<State, Requests, Replies, Config>,
+  definition: SystemDefinition<State, Requests, Replies, Config>,
 ): System {
-  const definition = toSystemDefinition<State, Requests, Replies, Config>(input);
   const problem = findSystemProblem(definition);
   if (problem !== undefined) throw new SystemError(`System "${definition.id}": ${problem}`);
-  const { id, title, says, leavesOut, source, nodes, clients, operations, survives } = definition;
+  const { id, title, description = title, leavesOut, source, nodes, clients, operations, survives } = definition;
   const recovery = toProperty(
     recoveryProperty,
     "After the faults end, clients get replies again within the time limit.",
@@ -133,7 +130,7 @@ export function defineSystem<State extends object, Requests extends Body, Replie
   return {
     id,
     title,
-    says,
+    description,
     leavesOut,
     source,
     nodes,
@@ -147,15 +144,19 @@ export function defineSystem<State extends object, Requests extends Body, Replie
     properties: [
       toProperty(errorProperty, "No handler throws or fails an assertion."),
       ...definition.properties.map((property) => ({
-        ...toProperty(property.id, property.says),
+        ...toProperty(property.id, property.description),
         ...(property.kind && { kind: property.kind }),
         ...(property.formerly && { formerly: property.formerly }),
       })),
       ...(definition.recovers === undefined ? [] : [recovery]),
       ...(definition.prompt === undefined ? [] : [promptness]),
     ],
-    mutants: (definition.mutants ?? []).map((mutant) => ({ id: mutant.id, says: mutant.says, seen: mutant.seen })),
-    harm: definition.harm ?? {},
+    mutants: (definition.mutants ?? []).map((mutant) => ({
+      id: mutant.id,
+      description: mutant.description,
+      seen: mutant.seen,
+    })),
+    counterexamples: definition.counterexamples ?? {},
     commands: Object.keys(definition.node.operator ?? {}),
     operator: definition.operator ?? [],
     settings: resolveSettings(definition),
@@ -177,8 +178,8 @@ export function defineSystem<State extends object, Requests extends Body, Replie
       } catch (error) {
         if (error instanceof PlanError) throw error;
         if (error instanceof WatcherError) {
-          const description = `the check for property "${listWatchedProperties(definition, options)[error.watcher]!.id}" threw an error: ${error.message}`;
-          throw new SimulationError(`Seed ${seed}: ${description}`, { cause: error.cause });
+          const reason = `the check for property "${listWatchedProperties(definition, options)[error.watcher]!.id}" threw an error: ${error.message}`;
+          throw new SimulationError(`Seed ${seed}: ${reason}`, { cause: error.cause });
         }
         // Exceptions from properties and workloads are user errors too, and the seed reproduces them.
         const reason = error instanceof Error ? error.message : String(error);

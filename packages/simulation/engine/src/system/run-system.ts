@@ -6,7 +6,7 @@ import type { RunOptions } from "../simulation/run.ts";
  * Runs a system once, generating anything the settings don't specify from the seed.
  *
  * @example
- * const { verdict, says } = runSystem(raftSystem, { seed: 25, mutant: "vote-not-durable" });
+ * const { verdict, message } = runSystem(raftSystem, { seed: 25, mutant: "vote-not-durable" });
  *
  * @throws PlanError if a setting is out of range.
  */

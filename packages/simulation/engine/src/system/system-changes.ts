@@ -94,6 +94,6 @@ function withDerivedNode<State extends object, Requests extends Body, Replies ex
     properties: properties.filter(({ kind }) => kind !== "step"),
     sometimes: [],
     mutants: [],
-    harm: {},
+    counterexamples: {},
   };
 }

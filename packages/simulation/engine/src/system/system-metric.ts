@@ -1,3 +1,4 @@
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import type { Microseconds } from "@fieldbook/kernel";
 import type { Observed } from "../simulation/observed.ts";
 import type { Run, TimedOperation } from "../simulation/run.ts";
@@ -30,10 +31,6 @@ export type SystemMetric<State> = {
       readonly duration: () => Meter<State, boolean>;
     }
   | {
-      /** The older name for `duration`. */
-      readonly lasts: () => Meter<State, boolean>;
-    }
-  | {
       /** Creates a per-run meter that returns a count for each event. The metric is the sum. */
       readonly happens: () => Meter<State, number>;
     }
@@ -43,8 +40,12 @@ const metricKinds = ["count", "duration", "happens"] as const;
 
 /** Validates a system's metrics. Returns an error message, or undefined. */
 export function validateMetrics(metrics: Readonly<Record<string, object>> = {}): string | undefined {
+  for (const [name, metric] of Object.entries(metrics)) {
+    const problem = findRenamedField(metric, { lasts: "duration" });
+    if (problem !== undefined) return `its metric "${name}" ${problem}.`;
+  }
   const isValid = (metric: object): boolean => {
-    const fields = Object.keys(metric).map((field) => (field === "lasts" ? "duration" : field));
+    const fields = Object.keys(metric);
     return fields.includes("label") && metricKinds.filter((kind) => fields.includes(kind)).length === 1;
   };
   const invalid = Object.keys(metrics).find((name) => !isValid(metrics[name]!));

@@ -22,7 +22,7 @@ const node: NodeDefinition<State, AskMessage, AskMessage, undefined> = {
 const definition: Definition = {
   id: "servers",
   title: "",
-  says: "",
+  description: "",
   leavesOut: "",
   source: "",
   node,
@@ -37,7 +37,7 @@ const definition: Definition = {
     next: (_client, k) => (k > 0 ? undefined : { f: "ask", input: null, body: { type: "ask" }, node: 0, think: 0 }),
     complete: () => ({ outcome: "ok" }),
   }),
-  properties: [{ id: "any", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
+  properties: [{ id: "any", description: "", judge: () => ({ verdict: "holds", message: "" }) }],
   mutants: [],
 };
 
@@ -45,27 +45,8 @@ it("accepts a complete system", () => {
   expect(runSystem(defineSystem(definition), { seed: 1 }, { checked: true }).verdict).toBe("holds");
 });
 
-it("gives the same results for the documented field names as for the older ones", () => {
-  const shared = { ...definition, survives: ["loss" as const] };
-  const mutant = { id: "idle", seen: "", node: () => node };
-  const older = defineSystem({
-    ...shared,
-    says: "Echo",
-    chaos: 7_000,
-    mutants: [{ ...mutant, says: "Bug" }],
-    properties: [{ id: "any", says: "Rule", judge: () => ({ verdict: "violated", says: "Broken" }) }],
-  });
-  const current = defineSystem({
-    ...shared,
-    description: "Echo",
-    faultDuration: 7_000,
-    mutants: [{ ...mutant, description: "Bug" }],
-    properties: [{ id: "any", description: "Rule", judge: () => ({ verdict: "violated", message: "Broken" }) }],
-  });
-  expect(JSON.stringify(current)).toBe(JSON.stringify(older));
-  const { plan, run } = runSystem(older, { seed: 1 });
-  expect(runSystem(current, { seed: 1 })).toMatchObject({ says: "Broken", plan, run: { traceHash: run.traceHash } });
-  expect(() => defineSystem({ ...shared, counterexamples: { gone: {} as never } })).toThrow('refers to mutant "gone"');
+it("uses the title if there's no description", () => {
+  expect(defineSystem({ ...definition, description: undefined }).description).toBe(definition.title);
 });
 
 it("doesn't require mutants", () => {
@@ -81,8 +62,8 @@ it("lists the defined timers when an unknown one is started", () => {
     start: (_state, ctx) => void ctx.timer("rely", 1),
     timers: { reply: () => {} },
   };
-  const { says } = runSystem(defineSystem({ ...definition, node: broken }), { seed: 1 });
-  expect(says).toContain('timer "rely" has no handler in `timers` (defined: reply)');
+  const { message } = runSystem(defineSystem({ ...definition, node: broken }), { seed: 1 });
+  expect(message).toContain('timer "rely" has no handler in `timers` (defined: reply)');
 });
 
 it.each([
@@ -93,20 +74,23 @@ it.each([
   [{ properties: [...definition.properties, ...definition.properties] }, '"any" is declared twice'],
   [{ nodes: { default: 4, min: 1, max: 3 } }, "default ≤ max"],
   [{ properties: [] }, "no property that could be violated"],
-  [{ mutants: [{ id: "idle", says: "", seen: "" }] }, 'mutant "idle" changes nothing'],
+  [{ mutants: [{ id: "idle", description: "", seen: "" }] }, 'mutant "idle" changes nothing'],
   [{ workload: () => ({ clients: 1, timeout: 100 }) }, "its clients time out after 100 µs, before a reply can arrive"],
   [{ prompt: { answers: 10 } }, "no reply can arrive within `prompt.answers`, 10 µs"],
   [{ limits: { dwn: 1 } }, "`dwn` isn't a known field of `limits`. Known fields: down, offset, drift, delay"],
   [{ recovers: { within: 1_000_000, setled: () => true } }, "`setled` isn't a known field of `recovers`"],
   [{ workload: () => ({ ...definition.workload({ nodes: 1, clients: 1, operations: 1 }), tiemout: 1 }) }, "`tiemout`"],
-  [{ properties: [{ id: "any", says: "", jugde: () => undefined }] }, '`jugde` isn\'t a known field of property "any"'],
+  [
+    { properties: [{ id: "any", description: "", jugde: () => undefined }] },
+    '`jugde` isn\'t a known field of property "any"',
+  ],
   [
     { measures: { metrics: { lost: { label: "lost", cuont: () => 1 } } } },
     'its metric "lost" needs a `label`, and one of',
   ],
-  [{ properties: [{ id: "any", says: "" }] }, "Give it `watch` or `judge`"],
+  [{ properties: [{ id: "any", description: "" }] }, "Give it `watch` or `judge`"],
   [
-    { config: { once: true }, mutants: [{ id: "twice", says: "", seen: "", config: { one: false } }] },
+    { config: { once: true }, mutants: [{ id: "twice", description: "", seen: "", config: { one: false } }] },
     '`one` isn\'t a known field of `config` in mutant "twice". Known fields: once',
   ],
   [{ workload: () => ({ clients: 1 }) }, "its workload needs an integer `timeout`, in µs"],
@@ -168,7 +152,7 @@ it("fails on a message that no version handles, but replies to one that only the
   const silent = { ...node, on: {} as typeof node.on };
   const broken = runSystem(defineSystem({ ...definition, node: silent }), { seed: 1 });
   expect(broken).toMatchObject({ verdict: "violated", property: "no-error" });
-  expect(broken.says).toContain('message type "ask" has no handler in `on`');
+  expect(broken.message).toContain('message type "ask" has no handler in `on`');
   const old = runSystem(defineSystem({ ...definition, node: silent, next: node }), { seed: 1 });
   expect(old.run.history[0]!.outcome).toBe("fail");
 });

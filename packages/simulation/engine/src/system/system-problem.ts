@@ -57,7 +57,9 @@ export function findSystemProblem<State extends object, Requests extends Body, R
   }
   const metricProblem = validateMetrics(definition.measures?.metrics);
   if (metricProblem !== undefined) return metricProblem;
-  const unknownMutant = Object.keys(definition.harm ?? {}).find((id) => !mutants.some((mutant) => mutant.id === id));
+  const unknownMutant = Object.keys(definition.counterexamples ?? {}).find(
+    (id) => !mutants.some((mutant) => mutant.id === id),
+  );
   if (unknownMutant !== undefined)
     return `\`counterexamples\` refers to mutant "${unknownMutant}", which doesn't exist.`;
   const noOpMutant = mutants.find(({ config, node: other }) => config === undefined && other === undefined);

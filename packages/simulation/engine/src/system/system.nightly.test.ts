@@ -35,7 +35,7 @@ describe("swarm testing", () => {
     expect(findFirstFailure(mutant).property).toBe(property);
   });
 
-  it("generates every tolerated fault kind and no others, and ends faults with the chaos phase", () => {
+  it("generates every tolerated fault kind and no others, and ends faults with the fault window", () => {
     const faults = Array.from({ length: 200 }, (_, seed) => copiesSystem.plan({}, seed).faults).flat();
     expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(copiesSystem.survives));
     expect(Math.max(...faults.map(({ until }) => until))).toBeLessThanOrEqual(4 * milliseconds(500));
@@ -93,7 +93,7 @@ describe("recovery", () => {
   });
 
   it("reports the waiting client when it fails", () => {
-    expect(findFirstFailure("stops-replying").says).toBe(
+    expect(findFirstFailure("stops-replying").message).toBe(
       "c1's write got no response for 1.0 s, although n1, n2, n3 were up and connected.",
     );
   });
@@ -217,7 +217,7 @@ describe("a saved counterexample", () => {
   it("replays with the same hash", () => {
     const replay = replayCounterexample(copiesSystem, readCounterexample(saved), "code 1");
     expect(replay.match).toBe("same");
-    expect(replay.says).toContain(
+    expect(replay.message).toContain(
       "The run is identical, event for event. The code hasn't changed since this counterexample was saved.",
     );
   });
@@ -225,22 +225,24 @@ describe("a saved counterexample", () => {
   it("reports a code change and whether it still fails", () => {
     const parsed = readCounterexample(saved);
     const afterChange = replayCounterexample(copiesSystem, parsed, "code 2");
-    expect(afterChange.says).toContain("The code has changed since this counterexample was saved. It still violates");
+    expect(afterChange.message).toContain(
+      "The code has changed since this counterexample was saved. It still violates",
+    );
     const { mutant: _mutant, ...plan } = parsed.plan;
     const fixed = replayCounterexample(copiesSystem, { ...parsed, plan }, "code 2");
-    expect(fixed.says).toBe(
+    expect(fixed.message).toBe(
       'Events or node states have changed. The code has changed since this counterexample was saved. It no longer violates "linearizable".',
     );
   });
 
   it("replays in full and reports that its property was removed", () => {
     const parsed = { ...readCounterexample(saved), property: "removed-since" };
-    const { says } = replayCounterexample(copiesSystem, parsed, "code 2");
-    expect(says).toContain('This version no longer checks "removed-since". It now violates "linearizable": ');
+    const { message } = replayCounterexample(copiesSystem, parsed, "code 2");
+    expect(message).toContain('This version no longer checks "removed-since". It now violates "linearizable": ');
     const { mutant: _mutant, ...plan } = parsed.plan;
     const fixed = replayCounterexample(copiesSystem, { ...parsed, plan }, "code 2");
     expect(fixed.result.run.history.length).toBeGreaterThan(0);
-    expect(fixed.says).toMatch(/This version no longer checks "removed-since"\.$/);
+    expect(fixed.message).toMatch(/This version no longer checks "removed-since"\.$/);
   });
 
   it("is compared with the new property if its property was merged", () => {
@@ -248,8 +250,8 @@ describe("a saved counterexample", () => {
       property.id === "linearizable" ? { ...property, formerly: ["merged-since"] } : property,
     );
     const parsed = { ...readCounterexample(saved), property: "merged-since" };
-    const { says } = replayCounterexample(defineSystem({ ...copiesDefinition, properties }), parsed, "code 1");
-    expect(says).toContain('It still violates "linearizable": ');
+    const { message } = replayCounterexample(defineSystem({ ...copiesDefinition, properties }), parsed, "code 1");
+    expect(message).toContain('It still violates "linearizable": ');
   });
 
   it.each<readonly [string, (file: Record<string, unknown>) => unknown, string]>([

@@ -22,11 +22,11 @@ export interface FinishedRun<State> {
 
 /** A property's result for one run. */
 export type PropertyResult =
-  | { readonly verdict: "holds" | "unknown"; readonly says: string }
+  | { readonly verdict: "holds" | "unknown"; readonly message: string }
   | {
       readonly verdict: "violated";
       /** A one-sentence explanation that includes the conflicting values. */
-      readonly says: string;
+      readonly message: string;
       /** The violation's identity, from `createViolation`. Default: the property's ID, with no values. */
       readonly code?: string;
       readonly values?: ViolationValues;
@@ -52,7 +52,7 @@ export type Property<State> = {
   /** Default: "outcome". A violated outcome ends the run. A violated step is recorded, and the run continues. */
   readonly kind?: PropertyKind;
   /** The property in one sentence. */
-  readonly says: string;
+  readonly description: string;
 } & (
   | {
       /**
@@ -79,7 +79,7 @@ export interface Mutant<State extends object, Requests extends Body, Replies ext
   /** Kebab-case: "vote-not-durable". */
   readonly id: string;
   /** The bug, in one sentence. */
-  readonly says: string;
+  readonly description: string;
   /** Where this bug has been seen, such as a section of a paper or an issue in a real system. */
   readonly seen: string;
   /** Config overrides that introduce the bug. */
@@ -100,7 +100,7 @@ export interface NodeCounts {
   /** The minimum size in a scenario, if it's lower than `min`. */
   readonly fewest?: number;
   /** Help text for choosing the size, such as "The last is a spare." */
-  readonly says?: string;
+  readonly description?: string;
 }
 
 /** An operator action that can be injected at random, as a fault of kind "operator". */
@@ -119,8 +119,8 @@ export interface SystemDefinition<State extends object, Requests extends Body, R
   /** Kebab-case: "raft". */
   readonly id: string;
   readonly title: string;
-  /** A short description of the system and what the model leaves out. */
-  readonly says: string;
+  /** The system in one sentence. Default: its title. */
+  readonly description?: string;
   readonly leavesOut: string;
   /** The paper that it implements. */
   readonly source: string;
@@ -146,8 +146,8 @@ export interface SystemDefinition<State extends object, Requests extends Body, R
   readonly fifo?: boolean;
   /** A network model that replaces `latency` and `fifo`, for per-link settings or constant message loss. */
   readonly network?: NetworkModel;
-  /** The end of the fault window. Default: 1 s. */
-  readonly chaos?: Microseconds;
+  /** How long faults are injected for. Default: 1 s. */
+  readonly faultDuration?: Microseconds;
   /** The fault kinds that the protocol should tolerate. Random faults are limited to these. */
   readonly survives: readonly FaultKind[];
   /** Limits on fault severity. */
@@ -161,7 +161,7 @@ export interface SystemDefinition<State extends object, Requests extends Body, R
     /** The maximum delay that the protocol assumes. Default: the upper bound of `latency`, if it has one. */
     readonly delay?: Microseconds;
   };
-  readonly properties: readonly Property<State>[];
+  readonly properties: readonly Property<NoInfer<State>>[];
   /**
    * The recovery requirement. After the fault window, a sufficient core of nodes is healed and must converge within
    * this time: every client gets a reply, including one for each operation type that has failed since, and `settled`
@@ -194,7 +194,7 @@ export interface SystemDefinition<State extends object, Requests extends Body, R
    * Scripted runs that cause a violation, keyed by mutant ID. Shrinking starts from these. Use them for bugs that need
    * a combination of events that random faults rarely produce.
    */
-  readonly harm?: Readonly<Record<string, Scene>>;
+  readonly counterexamples?: Readonly<Record<string, Scene>>;
   /** External processes that take part in the run. See `ExternalNodes`. */
   readonly outside?: ExternalNodes;
 }

@@ -1,5 +1,5 @@
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import type { NodeDefinition } from "../nodes/node.ts";
-import { systemAliases } from "./system-input.ts";
 import type { Promptness } from "./system-parts.ts";
 import type { Mutant, NodeCounts, OperatorAction, SystemDefinition } from "./system.ts";
 import type { Body } from "../network/message.ts";
@@ -12,7 +12,7 @@ type FieldSet<Type> = Readonly<Record<keyof Type, true>>;
 const system: FieldSet<Definition> = {
   id: true,
   title: true,
-  says: true,
+  description: true,
   leavesOut: true,
   source: true,
   node: true,
@@ -24,7 +24,7 @@ const system: FieldSet<Definition> = {
   latency: true,
   fifo: true,
   network: true,
-  chaos: true,
+  faultDuration: true,
   survives: true,
   limits: true,
   properties: true,
@@ -36,7 +36,7 @@ const system: FieldSet<Definition> = {
   measures: true,
   sometimes: true,
   mutants: true,
-  harm: true,
+  counterexamples: true,
   outside: true,
 };
 const node: FieldSet<NodeDefinition<object, Body, Body, unknown>> = {
@@ -54,7 +54,14 @@ const node: FieldSet<NodeDefinition<object, Body, Body, unknown>> = {
   view: true,
   describe: true,
 };
-const nodes: FieldSet<NodeCounts> = { default: true, min: true, max: true, step: true, fewest: true, says: true };
+const nodes: FieldSet<NodeCounts> = {
+  default: true,
+  min: true,
+  max: true,
+  step: true,
+  fewest: true,
+  description: true,
+};
 const limits: FieldSet<NonNullable<Definition["limits"]>> = { down: true, offset: true, drift: true, delay: true };
 const recovers: FieldSet<NonNullable<Definition["recovers"]>> = {
   within: true,
@@ -64,10 +71,18 @@ const recovers: FieldSet<NonNullable<Definition["recovers"]>> = {
 };
 const latency: FieldSet<NonNullable<Definition["latency"]>> = { calm: true, drawn: true, clients: true };
 const prompt: FieldSet<Promptness> = { answers: true, settles: true };
-const property = { id: true, formerly: true, kind: true, says: true, watch: true, formerWording: true, judge: true };
+const property = {
+  id: true,
+  formerly: true,
+  kind: true,
+  description: true,
+  watch: true,
+  formerWording: true,
+  judge: true,
+};
 const mutant: FieldSet<Mutant<object, Body, Body, unknown>> = {
   id: true,
-  says: true,
+  description: true,
   seen: true,
   config: true,
   node: true,
@@ -84,8 +99,11 @@ const workload: FieldSet<Workload> = {
   serves: true,
 };
 
-const toDocumentedName = (field: string): string =>
-  Object.entries(systemAliases).find(([, name]) => name === field)?.[0] ?? field;
+const renamed: Readonly<Record<string, string>> = {
+  says: "description",
+  chaos: "faultDuration",
+  harm: "counterexamples",
+};
 
 /**
  * Finds unknown fields in a definition, which may not be type-checked. A typo would otherwise silently disable a check.
@@ -114,7 +132,10 @@ export function findUnknownFieldProblem(definition: Definition): string | undefi
   for (const [section, part = {}, known] of sections) {
     const unknownField = Object.keys(part).find((name) => !(name in known));
     if (unknownField === undefined) continue;
-    return `\`${unknownField}\` isn't a known field of ${section}. Known fields: ${Object.keys(known).map(toDocumentedName).join(", ") || "none"}.`;
+    const current = renamed[unknownField];
+    if (current !== undefined && current in known)
+      return `${section} ${findRenamedField(part, { [unknownField]: current })!}.`;
+    return `\`${unknownField}\` isn't a known field of ${section}. Known fields: ${Object.keys(known).join(", ") || "none"}.`;
   }
   return undefined;
 }

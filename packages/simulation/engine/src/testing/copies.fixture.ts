@@ -78,7 +78,7 @@ const survives: readonly FaultKind[] = [
 export const copiesDefinition: SystemDefinition<State, Requests, Replies, Config> = {
   id: "copies",
   title: "A register with one replica",
-  says: "n1 accepts writes, and n2 serves reads.",
+  description: "n1 accepts writes, and n2 serves reads.",
   leavesOut: "Almost everything.",
   source: "none",
   node: copies,
@@ -100,21 +100,21 @@ export const copiesDefinition: SystemDefinition<State, Requests, Replies, Config
     },
     complete: (_invocation, reply) => ({ outcome: "ok", output: reply.type === "read_ok" ? reply.value : null }),
   }),
-  chaos: milliseconds(500),
+  faultDuration: milliseconds(500),
   survives,
   properties: [
     {
       id: "linearizable",
-      says: "Reads see the latest write.",
+      description: "Reads see the latest write.",
       judge({ history }, explain) {
         const found = checkLinearizable(history, models.register, { reduce: explain });
-        if (found.verdict !== "violated") return { verdict: found.verdict, says: "" };
-        return { verdict: "violated", says: found.contradiction.says, operations: found.contradiction.operations };
+        if (found.verdict !== "violated") return { verdict: found.verdict, message: "" };
+        return { verdict: "violated", message: found.contradiction.says, operations: found.contradiction.operations };
       },
     },
     {
       id: "monotonic-sequence",
-      says: "A node's sequence number never decreases.",
+      description: "A node's sequence number never decreases.",
       watch() {
         const last = new Map<string, number>();
         return ({ name, state }) => {
@@ -130,13 +130,13 @@ export const copiesDefinition: SystemDefinition<State, Requests, Replies, Config
   mutants: [
     {
       id: "acks-early",
-      says: "Acknowledges a write before it's replicated.",
+      description: "Acknowledges a write before it's replicated.",
       seen: "everywhere",
       config: { waits: false },
     },
     {
       id: "accepts-stale-updates",
-      says: "The replica ignores sequence numbers.",
+      description: "The replica ignores sequence numbers.",
       seen: "everywhere",
       node: (correct) => ({
         ...correct,
@@ -152,7 +152,7 @@ export const copiesDefinition: SystemDefinition<State, Requests, Replies, Config
     },
     {
       id: "stops-replying",
-      says: "Stops acknowledging writes after the second one.",
+      description: "Stops acknowledging writes after the second one.",
       seen: "everywhere",
       node: (correct) => ({
         ...correct,

@@ -98,12 +98,13 @@ export const answerBeforeQuestion: Exercise = {
   explanation:
     "This is causal ordering with vector clocks. It doesn’t order concurrent messages, so two members may see those in different orders.",
   uses: [
-    { name: "shown[member]", says: "the number of messages from this member that this server has shown" },
+    { name: "shown[member]", description: "the number of messages from this member that this server has shown" },
     {
       name: "message.seen[member]",
-      says: "the number of messages from this member that the sender had seen. The sender’s own count includes this message",
+      description:
+        "the number of messages from this member that the sender had seen. The sender’s own count includes this message",
     },
-    { name: "message.sender", says: "the sender’s index" },
+    { name: "message.sender", description: "the sender’s index" },
   ],
   handlers: ["mayShow"],
   helpers: {},

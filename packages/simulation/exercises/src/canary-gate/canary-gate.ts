@@ -66,17 +66,18 @@ export const canaryGate = defineExercise(
     uses: [
       {
         name: "canary.requests, canary.errors",
-        says: "the new version’s totals since the rollout started. It gets 20 to 500 requests per minute",
+        description: "the new version’s totals since the rollout started. It gets 20 to 500 requests per minute",
       },
       {
         name: "baseline.requests, baseline.errors",
-        says: "the same for the old version, which gets equal traffic. Both use a dependency that sometimes has an outage",
+        description:
+          "the same for the old version, which gets equal traffic. Both use a dependency that sometimes has an outage",
       },
-      { name: "minute", says: "1, 2, 3, and so on, up to 60" },
-      { name: "state", says: "an object for anything you want to keep during one rollout" },
+      { name: "minute", description: "1, 2, 3, and so on, up to 60" },
+      { name: "state", description: "an object for anything you want to keep during one rollout" },
       {
         name: "return",
-        says: '`"wait"`, `"promote"`, or `"rollback"`. The last two are final. Each test rolls out 100 releases',
+        description: '`"wait"`, `"promote"`, or `"rollback"`. The last two are final. Each test rolls out 100 releases',
       },
     ],
     handlers: ["decide"],

@@ -132,7 +132,7 @@ export function checkGate(release: Release, rollouts: readonly Rollout[]): Failu
   const others = alike < wrong.length ? `, and your gate is wrong about ${wrong.length - alike} more` : "";
   const [result, cause] = explain(release, typical);
   return {
-    says: `${alike} of ${rollouts.length} ${release.bug ? "bad" : "good"} releases ${result}${others}.`,
+    message: `${alike} of ${rollouts.length} ${release.bug ? "bad" : "good"} releases ${result}${others}.`,
     cause,
     scene: buildScene(release, typical),
   };

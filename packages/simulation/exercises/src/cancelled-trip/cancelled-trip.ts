@@ -44,7 +44,7 @@ const diagnose: InspectorFactory<CancelledTripCode> = () => {
       trip.isCanceled = true;
       trip.hadTombstone = invocation.after[0].service.effects.has(body.saga);
       if (!isCanceled)
-        trip.origin = { call: invocation, title: "The cancellation", says: `${server} is told to cancel the trip.` };
+        trip.origin = { call: invocation, title: "The cancellation", message: `${server} is told to cancel the trip.` };
       if (trip.held !== 0) {
         const request = isCanceled ? "a duplicate cancellation" : "a cancellation";
         return createSafetyClue(
@@ -57,7 +57,11 @@ const diagnose: InspectorFactory<CancelledTripCode> = () => {
         : createLivenessClue(`${server} didn't acknowledge a cancellation.`);
     }
     trip.steps += 1;
-    trip.origin ??= { call: invocation, title: "The original booking", says: `${server} is asked to book the trip.` };
+    trip.origin ??= {
+      call: invocation,
+      title: "The original booking",
+      message: `${server} is asked to book the trip.`,
+    };
     if (seatsTaken > 0 && isCanceled) {
       const reason = service.effects.has(body.saga)
         ? ""
@@ -121,13 +125,14 @@ export const cancelledTrip: Exercise = {
   explanation:
     "The handbook’s service records every trip’s outcome, which makes both handlers idempotent. The record that a cancellation leaves for a booking that hasn’t arrived yet is called a tombstone.",
   uses: [
-    { name: "state.service.left", says: "the number of seats left, on disk" },
+    { name: "state.service.left", description: "the number of seats left, on disk" },
     {
       name: "state.service.effects",
-      says: 'a map from trip to `{ outcome, seats }`, on disk. `outcome` is "done", "refused" if there weren’t enough seats, or "undone" if the trip was canceled',
+      description:
+        'a map from trip to `{ outcome, seats }`, on disk. `outcome` is "done", "refused" if there weren’t enough seats, or "undone" if the trip was canceled',
     },
-    { name: "body.saga, body.seats", says: "the trip and the number of seats it needs" },
-    { name: "ctx.send(src, { type, saga })", says: "responds with step-done, step-refused, or compensated" },
+    { name: "body.saga, body.seats", description: "the trip and the number of seats it needs" },
+    { name: "ctx.send(src, { type, saga })", description: "responds with step-done, step-refused, or compensated" },
   ],
   handlers: ["step", "compensate"],
   helpers: {},

@@ -23,7 +23,7 @@ function checkRefusals({ refused, actions, closedAt, removedAt }: ShutdownRun): 
   const action = closePort ? "Your code closed the port" : exit ? "Your code exited" : "The server was killed";
   const warning = closedAt - (failReadiness?.at ?? Infinity);
   return {
-    says: `${pluralize(refused.length, "request gets", "requests get")} “connection refused.”`,
+    message: `${pluralize(refused.length, "request gets", "requests get")} “connection refused.”`,
     cause:
       warning < 0
         ? `${action} at ${formatSeconds(closedAt)} without failing readiness first, so the load balancer had no warning.`
@@ -55,7 +55,7 @@ function checkExit(run: ShutdownRun): Finding | undefined {
   const hasHung = accepted.some(({ end }) => end === Infinity);
   if (exit === undefined) {
     return {
-      says: `the server is killed after ${formatSeconds(killAt)}${lostRecords > 0 ? ` and loses ${pluralize(lostRecords, "log record")}` : ""}.`,
+      message: `the server is killed after ${formatSeconds(killAt)}${lostRecords > 0 ? ` and loses ${pluralize(lostRecords, "log record")}` : ""}.`,
       cause: hasHung
         ? "One request hung, and your code waited too long for it. Draining needs a deadline that leaves time to flush."
         : explainMissingExit(run),
@@ -68,7 +68,7 @@ function checkExit(run: ShutdownRun): Finding | undefined {
   if (cut.length > 0) {
     const { at: arrivedAt, end: needed } = cut.reduce((a, b) => (b.end > a.end ? b : a));
     return {
-      says: `${pluralize(cut.length, "request is", "requests are")} cut off halfway.`,
+      message: `${pluralize(cut.length, "request is", "requests are")} cut off halfway.`,
       cause: `${exited} with work in flight. A request that arrived at ${formatSeconds(arrivedAt)} needed another ${(needed - endedAt).toLocaleString("en-US")} ms.`,
       location,
       shade: [endedAt, needed, "Unfinished work"],
@@ -76,21 +76,21 @@ function checkExit(run: ShutdownRun): Finding | undefined {
   }
   if (lostRecords > 0) {
     const covering = flushes.find((at) => at >= lastResponse);
-    const says = `${pluralize(lostRecords, "log record is", "log records are")} lost.`;
+    const message = `${pluralize(lostRecords, "log record is", "log records are")} lost.`;
     if (covering !== undefined) {
       const cause = `${exited}, before the flush had finished. It takes ${formatSeconds(flushTime)}.`;
-      return { says, cause, location, shade: [endedAt, covering + flushTime, "Flush unfinished"] };
+      return { message, cause, location, shade: [endedAt, covering + flushTime, "Flush unfinished"] };
     }
     const last = flushes.at(-1);
     const cause =
       last === undefined
         ? `${exited} without flushing the log.`
         : `Your code last flushed at ${formatSeconds(last)}, but requests kept adding records until ${formatSeconds(lastResponse)}.`;
-    return { says, cause, location, shade: [last ?? startAt, endedAt, "Records only in memory"] };
+    return { message, cause, location, shade: [last ?? startAt, endedAt, "Records only in memory"] };
   }
   if (hasHung || endedAt <= Math.max(maxLag, lastResponse) + maxIdle) return undefined;
   return {
-    says: `the server sits idle for ${formatSeconds(endedAt - lastResponse)}, which slows every deployment.`,
+    message: `the server sits idle for ${formatSeconds(endedAt - lastResponse)}, which slows every deployment.`,
     cause: `${exited}, although the last request finished at ${formatSeconds(lastResponse)}. Watch the requests in flight instead of waiting for the worst case.`,
     location,
     shade: [lastResponse, endedAt, "Nothing to do"],
@@ -129,7 +129,7 @@ function listEvents(run: ShutdownRun): SceneEvent[] {
   return events;
 }
 
-const buildScene = (run: ShutdownRun, { says, shade: [at, until, label] }: Finding): FailingScene => ({
+const buildScene = (run: ShutdownRun, { message, shade: [at, until, label] }: Finding): FailingScene => ({
   description: "A load balancer sends requests to a server while your code shuts it down.",
   picture: {
     kind: "timeline",
@@ -152,7 +152,7 @@ const buildScene = (run: ShutdownRun, { says, shade: [at, until, label] }: Findi
   events: [...listEvents(run), { kind: "mark", name: "cause", at, until }, { kind: "mark", name: "result", at: until }],
   captions: {
     start: "Each line is a request. SIGTERM arrives at 0 s.",
-    result: `**${capitalize(says)}** SIGTERM arrived at 0 s.`,
+    result: `**${capitalize(message)}** SIGTERM arrived at 0 s.`,
   },
 });
 

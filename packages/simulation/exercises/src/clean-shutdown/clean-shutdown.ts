@@ -66,23 +66,24 @@ export const cleanShutdown = defineExercise(
     explanation:
       "The order is what matters: fail readiness, keep serving, close the port, drain with a deadline, flush, and exit. The server can’t see the load balancer’s lag, so every shutdown has to wait out the worst case.",
     uses: [
-      { name: "server.elapsed", says: "ms since SIGTERM" },
-      { name: "server.inFlight", says: "the number of running requests. You may abandon one that hangs" },
+      { name: "server.elapsed", description: "ms since SIGTERM" },
+      { name: "server.inFlight", description: "the number of running requests. You may abandon one that hangs" },
       {
         name: "server.unflushed",
-        says: "the number of log records that aren’t on disk yet. Each request adds one when it finishes",
+        description: "the number of log records that aren’t on disk yet. Each request adds one when it finishes",
       },
       {
         name: "server.failReadiness()",
-        says: "makes the load balancer’s checks fail. Like the other methods, it’s safe to call again",
+        description: "makes the load balancer’s checks fail. Like the other methods, it’s safe to call again",
       },
-      { name: "server.closePort()", says: "refuses new requests. Running ones continue" },
-      { name: "server.flush()", says: "starts writing the records that exist now, which takes 1 s" },
+      { name: "server.closePort()", description: "refuses new requests. Running ones continue" },
+      { name: "server.flush()", description: "starts writing the records that exist now, which takes 1 s" },
       {
         name: "server.exit()",
-        says: "ends the process immediately. Once the first 5 s and the last request are over, you have 8 s to call it",
+        description:
+          "ends the process immediately. Once the first 5 s and the last request are over, you have 8 s to call it",
       },
-      { name: "state", says: "an object for anything you want to keep between calls" },
+      { name: "state", description: "an object for anything you want to keep between calls" },
     ],
     handlers: ["shutdown"],
     helpers: {},

@@ -25,30 +25,30 @@ function findFlaw(decision: Decision): Finding | undefined {
   const owner = owners.get(order);
   if (!isSigned) {
     const cause = "Your code approved it, although payments.verify rejects that token.";
-    return { says: `a forged token gets order ${order} refunded.`, cause, flaw: "forged" };
+    return { message: `a forged token gets order ${order} refunded.`, cause, flaw: "forged" };
   }
   if (caller !== "billing") {
     const cause = `The request came from ${caller}. A token works for whoever holds it, unless you also check the caller.`;
-    return { says: `another service spends ${user}’s token.`, cause, flaw: "not Billing" };
+    return { message: `another service spends ${user}’s token.`, cause, flaw: "not Billing" };
   }
   if (audience !== "payments") {
     const cause = `The token was issued for ${audience}. Its signature is valid, but verify doesn’t check the audience.`;
-    return { says: `a token for another service gets order ${order} refunded.`, cause, flaw: `for ${audience}` };
+    return { message: `a token for another service gets order ${order} refunded.`, cause, flaw: `for ${audience}` };
   }
   if (scope !== "refund") {
     const cause = `The token only allows “${scope}”, and your code didn’t require the scope “refund”.`;
-    return { says: `${user} asks to see order ${order}, and it gets refunded.`, cause, flaw: `${scope} only` };
+    return { message: `${user} asks to see order ${order}, and it gets refunded.`, cause, flaw: `${scope} only` };
   }
   if (owner !== employers[user]) {
     const target = owner === undefined ? "an order that doesn’t exist" : `the ${owner}’s order`;
-    const says = `${user}, of the ${employers[user]}, gets Billing to refund ${target}.`;
-    return { says, cause: explainOwner(decision), flaw: "wrong owner" };
+    const message = `${user}, of the ${employers[user]}, gets Billing to refund ${target}.`;
+    return { message, cause: explainOwner(decision), flaw: "wrong owner" };
   }
   if (!isRemoved) return undefined;
   const cause = lookups.includes("mayRefund")
     ? "Your code called mayRefund, but approved the refund anyway."
     : "The token was issued before the removal, and your code didn’t ask Permissions about this request.";
-  return { says: `${user} still gets a refund after being removed.`, cause, flaw: "removed" };
+  return { message: `${user} still gets a refund after being removed.`, cause, flaw: "removed" };
 }
 
 function findMistake(decision: Decision): Finding | undefined {
@@ -59,14 +59,14 @@ function findMistake(decision: Decision): Finding | undefined {
   const tenant = employers[user];
   const note = header === tenant ? "" : ` Only the header was off: it named the ${header}.`;
   return {
-    says: `${user} can’t refund the ${tenant}’s own order.`,
+    message: `${user} can’t refund the ${tenant}’s own order.`,
     cause: `Your code returned false for order ${order}, although the caller, token, owner, and permission were all in order.${note}`,
     flaw: "",
   };
 }
 
 /** Draws the wrong decision, which is the last one, and the few before it. */
-function buildScene(decisions: readonly Decision[], { says }: Finding): FailingScene {
+function buildScene(decisions: readonly Decision[], { message }: Finding): FailingScene {
   const events = decisions.flatMap((decision, at): SceneEvent[] => {
     const { user, order, isApproved } = decision;
     const bar = (of: string, label: string, tone: Tone): SceneEvent => {
@@ -104,7 +104,7 @@ function buildScene(decisions: readonly Decision[], { says }: Finding): FailingS
     from: 0,
     until: decisions.length,
     events,
-    captions: { start: "Each column is a refund request.", result: `**${capitalize(says)}**` },
+    captions: { start: "Each column is a refund request.", result: `**${capitalize(message)}**` },
   };
 }
 
@@ -114,5 +114,5 @@ export function checkRefunds(decisions: readonly Decision[]): Failure | undefine
   if (index < 0) return undefined;
   const mistake = findMistake(decisions[index]!)!;
   const scene = buildScene(decisions.slice(0, index + 1).slice(-drawnRequests), mistake);
-  return { says: mistake.says, cause: mistake.cause, scene };
+  return { message: mistake.message, cause: mistake.cause, scene };
 }

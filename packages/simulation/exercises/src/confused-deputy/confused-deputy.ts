@@ -86,20 +86,27 @@ export const confusedDeputy = defineExercise(
     explanation:
       "Billing may refund any order, and the user chooses which, so knowing the caller settles nothing. The check has to join two facts that the user can’t choose: who they are, from the token, and whose order it is, from your own records. The audience and scope stop a token from being spent on something else, and the last lookup catches a removal that the token can’t know about.",
     uses: [
-      { name: "request.caller", says: "the service named in the caller’s certificate, such as “billing”" },
-      { name: "request.order", says: "the order number, from the user’s browser" },
+      { name: "request.caller", description: "the service named in the caller’s certificate, such as “billing”" },
+      { name: "request.order", description: "the order number, from the user’s browser" },
       {
         name: "request.tenant",
-        says: "the `X-Tenant` header, from the user’s browser. It may be wrong or out of date",
+        description: "the `X-Tenant` header, from the user’s browser. It may be wrong or out of date",
       },
-      { name: "request.token", says: "the access token, as an opaque string" },
+      { name: "request.token", description: "the access token, as an opaque string" },
       {
         name: "payments.verify(token)",
-        says: "checks the signature, issuer, and expiration. Returns `{ user, tenant, audience, scopes }`, or `undefined`. This service’s audience is “payments”, and the scope for refunds is “refund”",
+        description:
+          "checks the signature, issuer, and expiration. Returns `{ user, tenant, audience, scopes }`, or `undefined`. This service’s audience is “payments”, and the scope for refunds is “refund”",
       },
-      { name: "payments.ownerOf(order)", says: "the tenant that placed the order, or `undefined` if there’s none" },
-      { name: "payments.mayRefund(user, tenant)", says: "whether the user may refund that tenant’s orders right now" },
-      { name: "state", says: "an object for anything you want to keep between calls" },
+      {
+        name: "payments.ownerOf(order)",
+        description: "the tenant that placed the order, or `undefined` if there’s none",
+      },
+      {
+        name: "payments.mayRefund(user, tenant)",
+        description: "whether the user may refund that tenant’s orders right now",
+      },
+      { name: "state", description: "an object for anything you want to keep between calls" },
     ],
     handlers: ["authorize"],
     helpers: {},

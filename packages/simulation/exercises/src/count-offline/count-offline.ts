@@ -127,10 +127,11 @@ export const countOffline: Exercise = {
   uses: [
     {
       name: "counts.get(name), counts.set(name, count)",
-      says: "the counts, keyed by name. This is a Map, so `counts[name]` won’t work. `get` returns `undefined` for a new name. The total is the sum over all names",
+      description:
+        "the counts, keyed by name. This is a Map, so `counts[name]` won’t work. `get` returns `undefined` for a new name. The total is the sum over all names",
     },
-    { name: "ctx.self", says: "this server’s name" },
-    { name: "ctx.nodes", says: "the names of all servers" },
+    { name: "ctx.self", description: "this server’s name" },
+    { name: "ctx.nodes", description: "the names of all servers" },
   ],
   handlers: ["add", "merge"],
   helpers: {},

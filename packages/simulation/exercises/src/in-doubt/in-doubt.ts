@@ -123,21 +123,21 @@ export const inDoubtExercise: Exercise = {
   uses: [
     {
       name: "inDoubt(state)",
-      says: "the transactions that this server has voted yes on but has no outcome for",
+      description: "the transactions that this server has voted yes on but has no outcome for",
     },
     {
       name: "available(state)",
-      says: "the balance if every in-doubt withdrawal commits",
+      description: "the balance if every in-doubt withdrawal commits",
     },
     {
       name: "state.prepared, state.outcomes",
-      says: "two maps on disk, keyed by transaction: its balance change and its outcome",
+      description: "two maps on disk, keyed by transaction: its balance change and its outcome",
     },
     {
       name: 'ctx.timer("ask", state.config.askAfter)',
-      says: "runs `ask` after this delay. A crash clears the timer, and a restart sets it again",
+      description: "runs `ask` after this delay. A crash clears the timer, and a restart sets it again",
     },
-    { name: "ctx.nodes[0]", says: "the coordinator, which responds to `inquire` with its decision" },
+    { name: "ctx.nodes[0]", description: "the coordinator, which responds to `inquire` with its decision" },
   ],
   handlers: ["prepare", "decision", "ask"],
   helpers: { available, inDoubt },

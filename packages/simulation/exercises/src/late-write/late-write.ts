@@ -82,7 +82,7 @@ const diagnose: InspectorFactory<LateWriteCode> = () => {
           origin: {
             call: previous.invocation,
             title: "The newer write",
-            says: `${previous.worker} writes with token ${previous.token}.`,
+            message: `${previous.worker} writes with token ${previous.token}.`,
           },
         },
       );
@@ -97,7 +97,7 @@ const diagnose: InspectorFactory<LateWriteCode> = () => {
         origin: {
           call: read.invocation,
           title: "The read",
-          says: `${worker} reads ${String(read.value)} with token ${token}.`,
+          message: `${worker} reads ${String(read.value)} with token ${token}.`,
         },
       },
     );
@@ -128,11 +128,12 @@ export const lateWrite: Exercise = {
   uses: [
     {
       name: "state.stored",
-      says: "`value`, `writtenBy`, and `highest`, which starts at 0. It’s on disk. Replace the whole object to update it",
+      description:
+        "`value`, `writtenBy`, and `highest`, which starts at 0. It’s on disk. Replace the whole object to update it",
     },
-    { name: "message.body.token", says: "the worker’s fencing token. Each new lease has a higher one" },
-    { name: "message.body.value", says: "in `put`, the new payment count" },
-    { name: 'ctx.reply(message, { type: "refused" })', says: "tells the worker that its lease has expired" },
+    { name: "message.body.token", description: "the worker’s fencing token. Each new lease has a higher one" },
+    { name: "message.body.value", description: "in `put`, the new payment count" },
+    { name: 'ctx.reply(message, { type: "refused" })', description: "tells the worker that its lease has expired" },
   ],
   handlers: ["get", "put"],
   responseTypes: ["get_ok", "put_ok", "refused"],

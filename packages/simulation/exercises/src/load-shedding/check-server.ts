@@ -116,7 +116,7 @@ export function checkServer(jobs: readonly Job[], traffic: Traffic): Failure | u
       const fits = (capacity - taken) / own.length;
       const explanation = explain(jobs, kind, traffic);
       return {
-        says: `${formatPercent(served / own.length)} of ${plurals[kind]} succeed, when there's capacity for ${fits >= 1 ? "all of them" : formatPercent(fits)}.`,
+        message: `${formatPercent(served / own.length)} of ${plurals[kind]} succeed, when there's capacity for ${fits >= 1 ? "all of them" : formatPercent(fits)}.`,
         cause: explanation.cause,
         scene: buildScene(jobs, kind, traffic, explanation),
       };

@@ -62,21 +62,26 @@ export const loadShedding = defineExercise(
     explanation:
       "Each priority has its own limit on the expected wait. A flood fills the queue only up to its own limit, so more important requests always find room. The price is that a long flood of searches starves reports completely.",
     uses: [
-      { name: "request.kind", says: '`"login"`, `"search"`, or `"report"`' },
-      { name: "request.now, request.random", says: "ms since the server started, and a random number from 0 to 1" },
+      { name: "request.kind", description: '`"login"`, `"search"`, or `"report"`' },
+      {
+        name: "request.now, request.random",
+        description: "ms since the server started, and a random number from 0 to 1",
+      },
       {
         name: "server.queued",
-        says: "the number of requests waiting for a worker. They’re served in arrival order, even if the client has left",
+        description:
+          "the number of requests waiting for a worker. They’re served in arrival order, even if the client has left",
       },
-      { name: "server.workers, server.busy", says: "the number of workers (20), and how many are busy" },
+      { name: "server.workers, server.busy", description: "the number of workers (20), and how many are busy" },
       {
         name: "server.workTime",
-        says: "the mean ms of work per request: normally 200, and up to 600. Each request varies by up to 20%",
+        description: "the mean ms of work per request: normally 200, and up to 600. Each request varies by up to 20%",
       },
-      { name: "state", says: "an object for anything you want to keep between calls" },
+      { name: "state", description: "an object for anything you want to keep between calls" },
       {
         name: "return",
-        says: "`true` to admit the request, or `false` to shed it. Of the requests that fit in 90% of the capacity, 95% of logins and 90% of the others have to succeed",
+        description:
+          "`true` to admit the request, or `false` to shed it. Of the requests that fit in 90% of the capacity, 95% of logins and 90% of the others have to succeed",
       },
     ],
     handlers: ["admit"],

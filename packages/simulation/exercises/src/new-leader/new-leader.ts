@@ -198,24 +198,24 @@ export const newLeader: Exercise = {
   uses: [
     {
       name: "replica.log",
-      says: "the records on this server’s disk. `replica.log.length = 3` truncates it to the first three",
+      description: "the records on this server’s disk. `replica.log.length = 3` truncates it to the first three",
     },
     {
       name: "replica.log[offset].leaderEpoch",
-      says: "the epoch of the leader that wrote the record. Each new leader has a higher one",
+      description: "the epoch of the leader that wrote the record. Each new leader has a higher one",
     },
-    { name: "replica.highWatermark", says: "the number of records that this server knows are committed" },
+    { name: "replica.highWatermark", description: "the number of records that this server knows are committed" },
     {
       name: "history[offset]",
-      says: "the epoch of the new leader’s record at this offset, or `undefined` past the end of its log",
+      description: "the epoch of the new leader’s record at this offset, or `undefined` past the end of its log",
     },
     {
       name: "partition.leader, partition.inSync",
-      says: "the leader and the in-sync replicas, which have every committed record",
+      description: "the leader and the in-sync replicas, which have every committed record",
     },
     {
       name: "follower.offset, follower.inSync",
-      says: "the number of records the follower has, and whether it’s now in sync",
+      description: "the number of records the follower has, and whether it’s now in sync",
     },
   ],
   handlers: ["elect", "follow", "rejoin"],

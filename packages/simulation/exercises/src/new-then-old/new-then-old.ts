@@ -135,15 +135,15 @@ export const newThenOld: Exercise = {
   uses: [
     {
       name: "state.coordinations",
-      says: "the reads in progress. `get(id)` returns this one, with `phase`, `answers`, `version`, and `value`",
+      description: "the reads in progress. `get(id)` returns this one, with `phase`, `answers`, `version`, and `value`",
     },
-    { name: "finish(state, id, ctx)", says: "responds to the client with `read.value`" },
-    { name: "isNewer(a, b)", says: "compares two versions" },
-    { name: "majority(ctx)", says: "the size of a majority" },
-    { name: "ctx.nodes", says: "all servers, including this one" },
+    { name: "finish(state, id, ctx)", description: "responds to the client with `read.value`" },
+    { name: "isNewer(a, b)", description: "compares two versions" },
+    { name: "majority(ctx)", description: "the size of a majority" },
+    { name: "ctx.nodes", description: "all servers, including this one" },
     {
       name: 'ctx.call(node, { type: "store", version, value }, "stored", id)',
-      says: "stores a value on a server unless it has a newer one. `stored` gets the response",
+      description: "stores a value on a server unless it has a newer one. `stored` gets the response",
     },
   ],
   handlers: ["queried", "stored"],

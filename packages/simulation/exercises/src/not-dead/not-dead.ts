@@ -177,22 +177,24 @@ export const notDead: Exercise = {
   uses: [
     {
       name: "state.beliefs",
-      says: 'a map from each other server’s name to `{ member, incarnation, status }`. A server that stays "suspect" for three rounds automatically becomes "faulty"',
+      description:
+        'a map from each other server’s name to `{ member, incarnation, status }`. A server that stays "suspect" for three rounds automatically becomes "faulty"',
     },
-    { name: "ctx.self", says: "this server’s name. `update.member` can be this server too" },
+    { name: "ctx.self", description: "this server’s name. `update.member` can be this server too" },
     {
       name: "believe(state, update)",
-      says: "updates this server’s view of a member and piggybacks the change on the next messages",
+      description: "updates this server’s view of a member and piggybacks the change on the next messages",
     },
     {
       name: "isWorse(a, b)",
-      says: 'compares two statuses. From best to worst, they’re "alive", "suspect", and "faulty"',
+      description: 'compares two statuses. From best to worst, they’re "alive", "suspect", and "faulty"',
     },
     {
       name: "state.incarnation",
-      says: "this server’s incarnation number, starting at 0. All of its messages say that it’s alive with this number",
+      description:
+        "this server’s incarnation number, starting at 0. All of its messages say that it’s alive with this number",
     },
-    { name: "state.disk.incarnation", says: "on disk. A restart sets `state.incarnation` to this" },
+    { name: "state.disk.incarnation", description: "on disk. A restart sets `state.incarnation` to this" },
   ],
   handlers: ["silent", "heard"],
   helpers: { believe, isWorse },

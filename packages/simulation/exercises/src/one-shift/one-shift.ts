@@ -195,26 +195,30 @@ export const oneShift: Exercise = {
   explanation:
     "The handbook’s solution is snapshot isolation, as in Google’s Percolator. It allows write skew: if two doctors are on call and each sees that the other is, both can sign off, because they write different keys.",
   uses: [
-    { name: "rowOf(state, key)", says: "this server’s row for a key: `{ versions, lock, rolledBack }`" },
+    { name: "rowOf(state, key)", description: "this server’s row for a key: `{ versions, lock, rolledBack }`" },
     {
       name: "versions",
-      says: "the committed values, oldest first, as `{ start, commit, value }`",
+      description: "the committed values, oldest first, as `{ start, commit, value }`",
     },
     {
       name: "lock",
-      says: "`null`, or the `{ start, until }` of a transaction that has written the key and may not have committed yet. `until` is when the lock expires",
+      description:
+        "`null`, or the `{ start, until }` of a transaction that has written the key and may not have committed yet. `until` is when the lock expires",
     },
-    { name: "rolledBack", says: "an array with the `start` of each transaction that was rolled back here" },
+    { name: "rolledBack", description: "an array with the `start` of each transaction that was rolled back here" },
     {
       name: "askAbout(state, key, ctx)",
-      says: "looks up the outcome of the lock’s transaction, then commits its value or removes the lock",
+      description: "looks up the outcome of the lock’s transaction, then commits its value or removes the lock",
     },
-    { name: "lockRow(state, message, ctx)", says: "locks the key for this transaction, with its new value" },
+    { name: "lockRow(state, message, ctx)", description: "locks the key for this transaction, with its new value" },
     {
       name: 'ctx.reply(message, { type: "get_ok", key, value })',
-      says: "responds to a read. A read with no response is retried shortly",
+      description: "responds to a read. A read with no response is retried shortly",
     },
-    { name: 'ctx.reply(message, { type: "conflict", key })', says: "rejects the write, which aborts the transaction" },
+    {
+      name: 'ctx.reply(message, { type: "conflict", key })',
+      description: "rejects the write, which aborts the transaction",
+    },
   ],
   handlers: ["get", "prewrite"],
   responseTypes: ["get_ok", "prewrite_ok", "conflict"],

@@ -131,7 +131,7 @@ const diagnose: InspectorFactory<OneValueCode> = () => {
       const origin = {
         call: promiseCalls.get(server)!,
         title: "The promise",
-        says: `${server} agrees to proposal ${promises.get(server)!}.`,
+        message: `${server} agrees to proposal ${promises.get(server)!}.`,
       };
       const reason = before.promised < promised ? ` state.promised was still ${before.promised}.` : "";
       return createSafetyClue(
@@ -167,15 +167,17 @@ export const oneValue: Exercise = {
   explanation:
     "This is Paxos. Any two majorities overlap, so a proposer that hears from a majority learns of any value that may have been chosen and proposes it again.",
   uses: [
-    { name: "state.promised", says: "on disk: the highest number that this server has promised, starting at 0" },
-    { name: "state.accepted", says: "on disk: the last proposal it accepted, `{ number, value }`, or `null`" },
+    { name: "state.promised", description: "on disk: the highest number that this server has promised, starting at 0" },
+    { name: "state.accepted", description: "on disk: the last proposal it accepted, `{ number, value }`, or `null`" },
     {
       name: "preferred, accepted",
-      says: "in `choose`: this server’s preferred value, and the proposals reported in the promises. Return a value, not a proposal",
+      description:
+        "in `choose`: this server’s preferred value, and the proposals reported in the promises. Return a value, not a proposal",
     },
     {
       name: "ctx.send(src, { type, number })",
-      says: "responds with `promise` or `accepted`. If you send nothing, the proposer is rejected and tries a higher number",
+      description:
+        "responds with `promise` or `accepted`. If you send nothing, the proposer is rejected and tries a higher number",
     },
   ],
   handlers: ["prepare", "accept", "choose"],

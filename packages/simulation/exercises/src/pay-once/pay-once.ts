@@ -70,7 +70,11 @@ const diagnose: InspectorFactory<PayOnceCode> = () => {
     const delay = `${Math.round((invocation.time - original.call.time) / 1_000).toLocaleString("en")} ms`;
     const gap = paymentsSince === 0 ? delay : `${delay} and ${pluralize(paymentsSince, "other payment")}`;
     const description = `${payment} arrived again ${gap} later${invocation.crashedSince(original.call.time) ? ", after a restart" : ""}.`;
-    const origin = { call: original.call, title: "The original payment", says: `${payment} arrives and is charged.` };
+    const origin = {
+      call: original.call,
+      title: "The original payment",
+      message: `${payment} arrives and is charged.`,
+    };
     if (charged !== 0 && original.index === 0 && isTorn(original.call))
       return createSafetyClue(`${description} ${tornWrite}`, {
         origin,
@@ -130,14 +134,16 @@ export const payOnce: Exercise = {
   uses: [
     {
       name: "state.account",
-      says: "`balance` and `receipts`, on disk, along with anything you add. Replace the whole object to update it. Keep your data here, because a global variable would carry over between test runs",
+      description:
+        "`balance` and `receipts`, on disk, along with anything you add. Replace the whole object to update it. Keep your data here, because a global variable would carry over between test runs",
     },
     {
       name: "src, body.msg_id",
-      says: "the sender and the request ID, which stay the same on a retry. Each customer has a separate ID sequence, so two customers can use the same ID",
+      description:
+        "the sender and the request ID, which stay the same on a retry. Each customer has a separate ID sequence, so two customers can use the same ID",
     },
-    { name: "body.amount", says: "the payment amount" },
-    { name: 'ctx.reply(message, { type: "pay_ok", receipt })', says: "responds to the customer" },
+    { name: "body.amount", description: "the payment amount" },
+    { name: 'ctx.reply(message, { type: "pay_ok", receipt })', description: "responds to the customer" },
   ],
   handlers: ["pay"],
   responseTypes: ["pay_ok"],

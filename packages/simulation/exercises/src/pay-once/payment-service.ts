@@ -39,7 +39,7 @@ const service = defineNode<PaymentState, Pay, Paid, object>({
 /** The balance equals the sum of the distinct requests, no matter how many times each one arrives. */
 const chargedOnce: Property<PaymentState> = {
   id: "paid-once",
-  says: "Every payment is counted once.",
+  description: "Every payment is counted once.",
   formerWording: paymentWording,
   watch() {
     const amounts = new Map<string, number>();
@@ -68,7 +68,7 @@ const chargedOnce: Property<PaymentState> = {
 
 const sameResponse: Property<PaymentState> = {
   id: "same-answer-again",
-  says: "A duplicate request gets the original receipt, and no two payments share one.",
+  description: "A duplicate request gets the original receipt, and no two payments share one.",
   formerWording: paymentWording,
   watch() {
     const receipts = new Map<string, string>();
@@ -118,7 +118,7 @@ const createWorkload = (size: { readonly clients: number; readonly operations: n
 export const paymentSystem = defineSystem<PaymentState, Pay, Paid, object>({
   id: "payment-service",
   title: "A payment service",
-  says: "One server takes payments. Clients retry if they get no response.",
+  description: "One server takes payments. Clients retry if they get no response.",
   leavesOut: "There's only one server, so nobody can pay while it's down.",
   source: "the chapter on timeouts, retries, and idempotency",
   node: service,
@@ -142,7 +142,7 @@ export const paymentLesson: Lesson = {
   steps: [],
   mistakes: [],
   looks: () => ({
-    node: (state) => ({ says: "balance", items: [{ text: String((state as PaymentState).account.balance) }] }),
+    node: (state) => ({ description: "balance", items: [{ text: String((state as PaymentState).account.balance) }] }),
     message: () => undefined,
     call: ({ input, outcome, output }) => ({
       asks: `pays ${String(input)}`,

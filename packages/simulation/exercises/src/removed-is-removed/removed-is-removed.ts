@@ -79,7 +79,7 @@ const diagnose: InspectorFactory<RemovedIsRemovedCode> = () => {
           origin: {
             call: removedTags.get(resurrected[0])!,
             title: "The removal",
-            says: `${device} removes item ${resurrected[1]}.`,
+            message: `${device} removes item ${resurrected[1]}.`,
           },
         },
       );
@@ -128,13 +128,13 @@ export const removedIsRemoved: Exercise = {
   uses: [
     {
       name: "list.added",
-      says: "a map from tag to item. Every add gets a new tag, even for the same item",
+      description: "a map from tag to item. Every add gets a new tag, even for the same item",
     },
     {
       name: "list.removed",
-      says: "an initially empty set of tags for your code. Other devices receive it as `other.removed`",
+      description: "an initially empty set of tags for your code. Other devices receive it as `other.removed`",
     },
-    { name: "other.added, other.removed", says: "another device’s `[tag, item]` pairs and removed tags" },
+    { name: "other.added, other.removed", description: "another device’s `[tag, item]` pairs and removed tags" },
   ],
   handlers: ["remove", "merge"],
   helpers: {},

@@ -24,7 +24,7 @@ export interface ScenarioResult {
   readonly successRate: number;
   readonly passed: boolean;
   /** The result as a sentence that starts in lowercase. */
-  readonly says: string;
+  readonly message: string;
 }
 
 /** The success rates, in percent, required in normal operation and after an incident. */
@@ -35,15 +35,15 @@ export function summarizeRun({ incident }: Scenario, run: GraphRun): ScenarioRes
   const { series, totals } = run.sources["customers"]!;
   if (incident === undefined) {
     const successRate = (100 * totals.successes) / (totals.successes + sum(Object.values(totals.failures)));
-    const says = `the shop is healthy, but ${roundPercent(100 - successRate)}% of requests fail`;
-    return { successRate, passed: successRate >= healthyThreshold, says };
+    const message = `the shop is healthy, but ${roundPercent(100 - successRate)}% of requests fail`;
+    return { successRate, passed: successRate >= healthyThreshold, message };
   }
   const successRate = Math.min(
     100,
     (100 * sum(series.successes.slice(-measuredSeconds))) / sum(series.requests.slice(-measuredSeconds)),
   );
-  const says = `${describeIncident(incident)}, and 30 seconds later the success rate is ${roundPercent(successRate)}%`;
-  return { successRate, passed: successRate >= recoveryThreshold, says };
+  const message = `${describeIncident(incident)}, and 30 seconds later the success rate is ${roundPercent(successRate)}%`;
+  return { successRate, passed: successRate >= recoveryThreshold, message };
 }
 
 const roundPercent = (percent: number): string =>
@@ -80,8 +80,8 @@ export function buildFailingRun(
   const [call] = run.calls;
   if (incident === undefined) {
     const failed = call!.attempts - call!.successes;
-    const says = `Your policy retried ${call!.retries} of ${failed} failed requests before the 5-second deadline.`;
-    return { ...chartData, steps: [{ title: "2% of attempts fail at random", says }] };
+    const description = `Your policy retried ${call!.retries} of ${failed} failed requests before the 5-second deadline.`;
+    return { ...chartData, steps: [{ title: "2% of attempts fail at random", description }] };
   }
   const end = incidentStart + incident.seconds;
   const formatArrivalRate = (from: number, until: number): string =>
@@ -93,15 +93,15 @@ export function buildFailingRun(
     steps: [
       {
         title: `Second ${incidentStart}: ${describeIncident(incident)}`,
-        says: `Up to this point, customers have been sending ${requestRate} requests per second, and the shop can serve 100.`,
+        description: `Up to this point, customers have been sending ${requestRate} requests per second, and the shop can serve 100.`,
       },
       {
         title: `Second ${end}: the incident ends`,
-        says: `Over the next ten seconds, the shop gets ${formatArrivalRate(end, end + 10)} requests per second, including retries.`,
+        description: `Over the next ten seconds, the shop gets ${formatArrivalRate(end, end + 10)} requests per second, including retries.`,
       },
       {
         title: `Second ${last - measuredSeconds}: the success rate is ${roundPercent(summarizeRun({ requestRate, incident }, run).successRate)}%`,
-        says: `The shop is still getting ${formatArrivalRate(last - measuredSeconds, last)} requests per second, and working on ones that have already timed out.`,
+        description: `The shop is still getting ${formatArrivalRate(last - measuredSeconds, last)} requests per second, and working on ones that have already timed out.`,
       },
     ],
   };

@@ -159,7 +159,7 @@ function explainFailedScenario(original: Scenario, seed: number, policy: RetryPo
   const run = runShop(scenario, seed, policy);
   return {
     kind: "wrong",
-    says: `${summarizeRun(scenario, run).says}.`,
+    message: `${summarizeRun(scenario, run).message}.`,
     cause: explainCause(scenario, run),
     failingRun: buildFailingRun(scenario, run),
     foundBy,
@@ -213,7 +213,7 @@ function comparePolicies(policy: RetryPolicy, reference: RetryPolicy): Compariso
   const baseline = measureCost(reference);
   const difference = actual.incidentFailureRate - baseline.incidentFailureRate;
   return {
-    says:
+    message:
       Math.abs(difference) < noiseMargin
         ? "Both have about the same failure rate."
         : `${difference < 0 ? "Your policy" : "The handbook’s policy"} has a lower failure rate.`,

@@ -29,7 +29,7 @@ function buildChart(scenario: Scenario, run: GraphRun): TimeSeriesChart {
       incident === undefined
         ? []
         : [{ from: incidentStart, to: incidentStart + incident.seconds, label: describeIncident(incident) }],
-    says: toSentence(summarizeRun(scenario, run).says),
+    description: toSentence(summarizeRun(scenario, run).message),
   };
 }
 
@@ -44,16 +44,17 @@ export const createPolicyExperiment = (policy: RetryPolicy): AnyExperiment =>
     parameters: {},
     properties: {
       served: {
-        says: "At least 99.5% of requests succeed in normal operation, and 90% succeed 30 seconds after an incident.",
+        description:
+          "At least 99.5% of requests succeed in normal operation, and 90% succeed 30 seconds after an incident.",
       },
     },
     metrics: { answered: { label: "success rate", unit: "%", digits: 1 } },
     run(_, seed) {
       const scenario = generateScenario(seed);
       const run = runShop(scenario, seed, policy);
-      const { successRate, passed, says } = summarizeRun(scenario, run);
+      const { successRate, passed, message } = summarizeRun(scenario, run);
       return {
-        verdicts: { served: { verdict: passed ? "holds" : "violated", says: toSentence(says) } },
+        verdicts: { served: { verdict: passed ? "holds" : "violated", message: toSentence(message) } },
         metrics: { answered: successRate },
         traceHash: run.traceHash,
         events: run.handledEvents,

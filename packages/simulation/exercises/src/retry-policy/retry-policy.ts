@@ -34,19 +34,23 @@ export const retryPolicy: ServiceExercise = {
   explanation:
     "This is a retry budget. It costs nothing in normal operation, and during an incident it gives up on most requests early because the shop can’t serve them anyway. The delay has jitter, so requests that failed together don’t all retry together.",
   uses: [
-    { name: "attempt", says: "the number of failed attempts so far: 1, 2, 3, …" },
+    { name: "attempt", description: "the number of failed attempts so far: 1, 2, 3, …" },
     {
       name: "error",
-      says: '`"timeout"` after one second with no response, `"rejected"` if the shop’s queue is full, or `"error"`',
+      description:
+        '`"timeout"` after one second with no response, `"rejected"` if the shop’s queue is full, or `"error"`',
     },
-    { name: "elapsed", says: "ms since the first attempt. The customer gives up after 5,000 ms" },
-    { name: "random", says: "a new random number from 0 to 1 on each call" },
-    { name: "lately.requests", says: "the number of new requests in the last ten seconds" },
-    { name: "lately.retries", says: "the number of retries in the same window" },
-    { name: "lately.failures", says: "the number of failed attempts in the same window" },
-    { name: "now", says: "ms since the client started" },
-    { name: "memory", says: "an object for numbers you want to keep between calls. It’s empty when the client starts" },
-    { name: "giveUp", says: "return this to stop retrying" },
+    { name: "elapsed", description: "ms since the first attempt. The customer gives up after 5,000 ms" },
+    { name: "random", description: "a new random number from 0 to 1 on each call" },
+    { name: "lately.requests", description: "the number of new requests in the last ten seconds" },
+    { name: "lately.retries", description: "the number of retries in the same window" },
+    { name: "lately.failures", description: "the number of failed attempts in the same window" },
+    { name: "now", description: "ms since the client started" },
+    {
+      name: "memory",
+      description: "an object for numbers you want to keep between calls. It’s empty when the client starts",
+    },
+    { name: "giveUp", description: "return this to stop retrying" },
   ],
   handlers: ["retry"],
   helpers: { giveUp },

@@ -8,13 +8,13 @@ import { judgeModel, runModel } from "./judge-model.ts";
 import type { Failure, Model, Outcome } from "./model.ts";
 
 const summarize = ({ solved }: ExerciseText, failure: Failure | undefined): string =>
-  failure === undefined ? solved : `${capitalize(failure.says)} ${failure.cause}`;
+  failure === undefined ? solved : `${capitalize(failure.message)} ${failure.cause}`;
 
 function buildChart(text: ExerciseText, { tally: { label, times }, failure }: Outcome): TimeSeriesChart {
   const x = Array.from({ length: Math.ceil(Math.max(1, ...times) / 1_000) + 1 }, (_, second) => second);
   const values = x.map((second) => times.filter((time) => time <= second * 1_000).length);
   const panel = { title: capitalize(label), unit: "so far", series: [{ label, role: "run" as const, values }] };
-  return { kind: "time-series", x, panels: [panel], spans: [], says: summarize(text, failure) };
+  return { kind: "time-series", x, panels: [panel], spans: [], description: summarize(text, failure) };
 }
 
 const createExperiment = <Code, Scenario>(
@@ -28,15 +28,15 @@ const createExperiment = <Code, Scenario>(
     summary: "Your code in one random scenario per seed.",
     leavesOut: model.leavesOut,
     parameters: {},
-    properties: { solved: { says: text.solved } },
+    properties: { solved: { description: text.solved } },
     metrics: { cost: { ...model.cost, digits: 1 } },
     run(_, seed) {
       const { cost, decisions, failure } = runModel(model, code, model.generate(keyedRandom(seed)), seed);
       const hash = new RunningHash();
       for (const decision of decisions) hash.add(hashPlain(decision));
-      const says = summarize(text, failure);
+      const message = summarize(text, failure);
       return {
-        verdicts: { solved: { verdict: failure === undefined ? "holds" : "violated", says } },
+        verdicts: { solved: { verdict: failure === undefined ? "holds" : "violated", message } },
         metrics: { cost },
         traceHash: hash.digest(),
         events: decisions.length,

@@ -21,7 +21,7 @@ describe.each([loadShedding, tokenBucket, singleFlight, cleanShutdown, canaryGat
   (exercise) => {
     it("compares readers with the same solution that the page shows", async () => {
       const verdict = exercise.judge(await loadCode(exercise.id, "solution"), { runs: 5 });
-      expect(verdict).toHaveProperty("comparison.says", expect.stringContaining("Both have the same"));
+      expect(verdict).toHaveProperty("comparison.message", expect.stringContaining("Both have the same"));
     });
 
     it("is a reproducible experiment that catches the starter code", async () => {
@@ -29,7 +29,7 @@ describe.each([loadShedding, tokenBucket, singleFlight, cleanShutdown, canaryGat
       const runs = Array.from({ length: 10 }, (_, seed) => experiment.run({}, seed));
       expect(runs.map(({ verdicts }) => verdicts["solved"]!.verdict)).toContain("violated");
       expect(experiment.run({}, 0)).toEqual(runs[0]);
-      expect(experiment.picture({}, 0)).toHaveProperty("says", runs[0]!.verdicts["solved"]!.says);
+      expect(experiment.picture({}, 0)).toHaveProperty("description", runs[0]!.verdicts["solved"]!.message);
     });
   },
 );
@@ -63,9 +63,9 @@ it.each<[says: string, allow: (state: Record<string, number>, request: Record<st
   ['has no "time"; it has client, now', (_, request) => request["time"]! > 0],
   ["state.tokens is not a number", (state) => (state["tokens"]! -= 1) > 0],
   ["A global variable", () => (calls += 1) < 200],
-])("reports a coding error instead of the failure it causes: %s", (says, allow) => {
+])("reports a coding error instead of the failure it causes: %s", (message, allow) => {
   expect(tokenBucket.judge({ allow }, {})).toMatchObject({
     kind: "error",
-    says: expect.stringContaining(says) as string,
+    message: expect.stringContaining(message) as string,
   });
 });

@@ -75,10 +75,10 @@ function judgeRun<Code, Scenario>(
   if (failure === undefined) return undefined;
   const misuse = findMisuse(code, run);
   if (misuse !== undefined) return toErrorVerdict(misuse, options);
-  const { says, cause, location, scene } = failure;
+  const { message, cause, location, scene } = failure;
   const events = scene.events.toSorted((a, b) => a.at - b.at);
   const line = location && options.lineOf?.(location);
-  return { kind: "wrong", says, cause, line, foundBy, failingRun: { kind: "scene", scene: { ...scene, events } } };
+  return { kind: "wrong", message, cause, line, foundBy, failingRun: { kind: "scene", scene: { ...scene, events } } };
 }
 
 function compareCost<Code, Scenario>(model: Model<Code, Scenario>, code: Code): Comparison {
@@ -91,7 +91,7 @@ function compareCost<Code, Scenario>(model: Model<Code, Scenario>, code: Code): 
   const [yours, handbook] = [measure(code), measure(reference)];
   const winner = yours < handbook ? "Your solution" : "The handbook’s solution";
   return {
-    says: yours === handbook ? `Both have the same ${cost.label}.` : `${winner} has a lower ${cost.label}.`,
+    message: yours === handbook ? `Both have the same ${cost.label}.` : `${winner} has a lower ${cost.label}.`,
     measures: [
       { name: `${capitalize(cost.label)} in the test cases`, yours: format(yours), handbook: format(handbook) },
     ],

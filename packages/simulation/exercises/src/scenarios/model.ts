@@ -4,7 +4,7 @@ import type { FailingScene } from "../verdict.ts";
 /** A requirement that a run didn't meet. */
 export interface Failure {
   /** What the clients saw. It completes "Not yet: …". */
-  readonly says: string;
+  readonly message: string;
   /** The decision that led to it, worked out from the run and never from which test case it is. */
   readonly cause: string;
   /** An error whose stack points at the line to blame. */

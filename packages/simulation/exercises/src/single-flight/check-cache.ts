@@ -27,7 +27,7 @@ function checkQueries(run: CacheRun): Failure | undefined {
     const slowdown = count > cpus ? ` They share ${cpus} CPUs, so they all slow down.` : "";
     const hasTimeouts = run.visits.some((visit) => getLatency(visit) > timeout);
     return {
-      says: `the database has ${count} queries for ${key} at once${hasTimeouts ? `, and ${describeTimeouts(run)}` : ""}.`,
+      message: `the database has ${count} queries for ${key} at once${hasTimeouts ? `, and ${describeTimeouts(run)}` : ""}.`,
       cause:
         finished === undefined
           ? `Your code started a query for ${key} while another was already loading the same page.${slowdown}`
@@ -53,10 +53,10 @@ function checkResponse(run: CacheRun, visit: Visit): Failure | undefined {
     responses: [response, second],
   } = visit;
   if (response === undefined) return undefined;
-  const fail = (says: string, cause: string): Failure => ({
-    says,
+  const fail = (message: string, cause: string): Failure => ({
+    message,
     cause,
-    scene: buildRequestScene(run, visit, capitalize(says)),
+    scene: buildRequestScene(run, visit, capitalize(message)),
   });
   if (second !== undefined) {
     return fail(
@@ -92,7 +92,7 @@ function checkResponse(run: CacheRun, visit: Visit): Failure | undefined {
 
 function explainTimeout(run: CacheRun, visit: Visit): Failure {
   const { key, at } = visit;
-  const says = `${describeTimeouts(run)}.`;
+  const message = `${describeTimeouts(run)}.`;
   const own = listQueries(run, key);
   const describe = ({ page, end }: Query): string =>
     `The query for ${key} ${page === undefined ? "failed" : "finished"} at ${formatSeconds(end)}`;
@@ -107,15 +107,15 @@ function explainTimeout(run: CacheRun, visit: Visit): Failure {
     const scene = isStarter
       ? buildRequestScene(run, visit, caption)
       : buildPileUpScene(run, { key, at: missed.end }, "wait", `**${caption}**`);
-    return { says, cause: caption, scene };
+    return { message, cause: caption, scene };
   }
   const earlier = own.findLast(({ end }) => end <= at);
   if (earlier === undefined && run.queries.some((query) => query.at <= at && query.end > at)) {
     const cause = `Your code made ${key} wait behind the queries for other pages. Different keys can load at the same time.`;
-    return { says, cause, scene: buildRequestScene(run, visit, `The client leaves before ${key} is loaded.`) };
+    return { message, cause, scene: buildRequestScene(run, visit, `The client leaves before ${key} is loaded.`) };
   }
   return {
-    says,
+    message,
     cause:
       earlier === undefined
         ? `${key} wasn't cached, and your code didn't start a query for it.`

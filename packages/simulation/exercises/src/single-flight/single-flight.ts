@@ -60,15 +60,15 @@ export const singleFlight = defineExercise(
     explanation:
       "This is request coalescing, which Go calls singleflight. The waiting requests share one query’s fate, so a real query also needs a timeout. With several cache servers, the database still gets one query from each.",
     uses: [
-      { name: "state.waiting", says: "an empty Map for your own use. You can add other fields to `state`" },
-      { name: "request.key, request.id", says: "the page’s path, and a unique number" },
+      { name: "state.waiting", description: "an empty Map for your own use. You can add other fields to `state`" },
+      { name: "request.key, request.id", description: "the page’s path, and a unique number" },
       {
         name: "ctx.query(request)",
-        says: "starts loading the request’s page. When the query ends, `loaded` gets the same request",
+        description: "starts loading the request’s page. When the query ends, `loaded` gets the same request",
       },
-      { name: "page", says: "the result, which is cached for you for 3 s, or `undefined` if the query failed" },
-      { name: "ctx.respond(request, page)", says: "sends the page. Each request needs exactly one response" },
-      { name: "ctx.fail(request)", says: "responds with an error" },
+      { name: "page", description: "the result, which is cached for you for 3 s, or `undefined` if the query failed" },
+      { name: "ctx.respond(request, page)", description: "sends the page. Each request needs exactly one response" },
+      { name: "ctx.fail(request)", description: "responds with an error" },
     ],
     handlers: ["miss", "loaded"],
     helpers: {},

@@ -136,11 +136,11 @@ export const steadyClock: Exercise = {
   uses: [
     {
       name: "{ time, count }",
-      says: "a timestamp. If two have the same time, the one with the higher count is later",
+      description: "a timestamp. If two have the same time, the one with the higher count is later",
     },
-    { name: "last", says: "this server’s last timestamp" },
-    { name: "sent", says: "the incoming message’s timestamp" },
-    { name: "clock", says: "this server’s physical clock, in microseconds" },
+    { name: "last", description: "this server’s last timestamp" },
+    { name: "sent", description: "the incoming message’s timestamp" },
+    { name: "clock", description: "this server’s physical clock, in microseconds" },
   ],
   handlers: ["happens", "arrives"],
   helpers: {},

@@ -115,7 +115,7 @@ export function checkLimiter(code: TokenBucketCode, decisions: readonly Decision
       : `a client gets ${Math.ceil(-wrong.tokens)} requests ahead of its limit.`;
   const isFineAlone = decisions.some(({ client }) => client !== wrong.client) && !runLimiter(code, own).some(isWrong);
   return {
-    says: wrong.isAdmitted
+    message: wrong.isAdmitted
       ? excess
       : `a client is rejected while it's still entitled to ${Math.floor(wrong.tokens)} requests.`,
     cause: isFineAlone

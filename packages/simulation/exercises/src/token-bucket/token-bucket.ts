@@ -67,13 +67,13 @@ export const tokenBucket = defineExercise(
     uses: [
       {
         name: "state.clients",
-        says: "an empty Map for your data about each client. You can add other fields to `state`",
+        description: "an empty Map for your data about each client. You can add other fields to `state`",
       },
-      { name: "client", says: "the client’s name" },
-      { name: "now", says: "ms since the limiter started. It never goes backward" },
+      { name: "client", description: "the client’s name" },
+      { name: "now", description: "ms since the limiter started. It never goes backward" },
       {
         name: "return",
-        says: "`true` to admit the request, or `false` to reject it. You can be off by one second’s tokens",
+        description: "`true` to admit the request, or `false` to reject it. You can be off by one second’s tokens",
       },
     ],
     handlers: ["allow"],

@@ -112,7 +112,7 @@ const diagnose: InspectorFactory<YourVoteCode> = () => {
           origin: earlierVote && {
             call: earlierVote.call,
             title: "The first vote",
-            says: `${server} votes for ${firstCandidate}.`,
+            message: `${server} votes for ${firstCandidate}.`,
           },
         },
       );
@@ -156,14 +156,15 @@ export const yourVote: Exercise = {
   uses: [
     {
       name: "state.ballot",
-      says: "on disk: `term` is the latest term this server has seen, and `vote` is who it voted for in that term, or `null`",
+      description:
+        "on disk: `term` is the latest term this server has seen, and `vote` is who it voted for in that term, or `null`",
     },
     {
       name: "lastTerm(state.log), lastIndex(state.log)",
-      says: "the term and index of this server’s last entry",
+      description: "the term and index of this server’s last entry",
     },
-    { name: "body.lastTerm, body.lastIndex", says: "the term and index of the candidate’s last entry" },
-    { name: "body.term, src", says: "the candidate’s term and name" },
+    { name: "body.lastTerm, body.lastIndex", description: "the term and index of the candidate’s last entry" },
+    { name: "body.term, src", description: "the candidate’s term and name" },
   ],
   handlers: ["request_vote"],
   helpers: { lastIndex, lastTerm },

@@ -48,7 +48,7 @@ export function drawDependencyAvailability(
     duration: hoursPerMonth,
     unit: "h",
     rows,
-    says:
+    description:
       `In the first 30 days the service is up ${service.up} of the time, with ${formatOutages(service.down.length)}. ` +
       (hidden === 0 ? "" : `The ${hidden} dependencies with the least downtime aren't shown. `) +
       capitalize(describe(values, run)) +

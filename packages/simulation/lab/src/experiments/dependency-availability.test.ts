@@ -29,7 +29,7 @@ test("rejects more soft dependencies than dependencies", () => {
 });
 
 test("the figure has a row per dependency, then one for the service, which is down whenever a hard dependency is", () => {
-  const { rows, duration, unit, says } = buildChart({ soft: 2 });
+  const { rows, duration, unit, description } = buildChart({ soft: 2 });
   expect([duration, unit]).toEqual([720, "h"]);
   expect(rows.map((row) => row.role)).toEqual([
     "store",
@@ -44,20 +44,20 @@ test("the figure has a row per dependency, then one for the service, which is do
   for (const { from, to } of hard) {
     expect(service.down.some((outage) => outage.from <= from && to <= outage.to)).toBe(true);
   }
-  expect(says).toContain(`the service is up ${service.up} of the time`);
+  expect(description).toContain(`the service is up ${service.up} of the time`);
 });
 
 test("with 100 dependencies, the figure shows the store and the worst ones, summarizes the rest, and ends with the control", () => {
   const comparison = { values: { dependencies: 100, soft: 99 }, name: "with fallbacks" };
-  const { rows, says } = buildChart({ dependencies: 100, perfectStore: true }, comparison);
+  const { rows, description } = buildChart({ dependencies: 100, perfectStore: true }, comparison);
   expect(rows.length).toBe(22);
   expect(rows[0]).toMatchObject({ label: "store", down: [], up: "100.00%" });
   expect(rows.slice(-2).map((row) => row.label)).toEqual(["the service", "with fallbacks"]);
-  expect(says).toContain("80 dependencies with the least downtime aren't shown.");
-  expect(says).toMatch(/ With fallbacks: over 10 years it's up 99\.\d\d% of the time/);
+  expect(description).toContain("80 dependencies with the least downtime aren't shown.");
+  expect(description).toMatch(/ With fallbacks: over 10 years it's up 99\.\d\d% of the time/);
 });
 
 test("doesn't round high availability to 100%, or minutes of downtime to 0.0 h", () => {
-  const { says } = buildChart({ copies: 2, commonCause: 0 });
-  expect(says).toMatch(/it's up 99\.99\d+% of the time: \d\.\d min down per month/);
+  const { description } = buildChart({ copies: 2, commonCause: 0 });
+  expect(description).toMatch(/it's up 99\.99\d+% of the time: \d\.\d min down per month/);
 });

@@ -11,7 +11,7 @@ export interface GraphFindings {
   readonly verdicts?: Readonly<Record<string, PropertyVerdict>>;
   readonly metrics: Readonly<Record<string, number>>;
   /** The run in one or two sentences, with its numbers. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A service graph experiment: how to build the graph from parameters, and how to measure a run. */
@@ -48,13 +48,13 @@ export function defineGraphExperiment<const Specs extends ParameterSpecs>(
     run: (values, seed) => toResult(values, simulate(values, seed)),
     picture(values, seed, comparison) {
       const run = simulate(values, seed);
-      const { says } = definition.findings(values, run);
-      if (comparison === undefined) return buildServiceDashboard({ graph: definition.graph(values), run, says });
+      const { description } = definition.findings(values, run);
+      if (comparison === undefined) return buildServiceDashboard({ graph: definition.graph(values), run, description });
       const control = simulate(comparison.values, seed);
-      const controlSummary = definition.findings(comparison.values, control).says;
+      const controlSummary = definition.findings(comparison.values, control).description;
       return buildServiceDashboard(
-        { graph: definition.graph(values), run, says },
-        { run: control, name: comparison.name, says: controlSummary },
+        { graph: definition.graph(values), run, description },
+        { run: control, name: comparison.name, description: controlSummary },
       );
     },
   });

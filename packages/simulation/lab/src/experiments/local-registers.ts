@@ -56,7 +56,7 @@ function prepareLocalRun(
 
 const buildCommonFields = (system: System) => ({
   title: system.title,
-  summary: system.says,
+  summary: system.description,
   leavesOut: system.leavesOut,
   system,
   drawsMessages: true,

@@ -20,7 +20,7 @@ export const quorumRegisterExperiment: AnyExperiment = withAnsweredMetric(
   defineSystemExperiment({
     id: "quorum-register",
     title: system.title,
-    summary: system.says,
+    summary: system.description,
     leavesOut: system.leavesOut,
     system,
     drawsMessages: true,

@@ -16,7 +16,7 @@ describe("a register run's figure", () => {
   it("highlights the first violated property", () => {
     const diagram = draw(orderedRegisterExperiment);
     expect(listHighlightedLabels(diagram)).toEqual(["write 4", "read → null"]);
-    expect(diagram.says).toContain(diagram.contradiction);
+    expect(diagram.description).toContain(diagram.contradiction);
   });
 
   it("highlights the requested property, or nothing if it holds", () => {
@@ -24,7 +24,7 @@ describe("a register run's figure", () => {
     const sequential = draw(orderedRegisterExperiment, "sequential");
     expect(listHighlightedLabels(sequential)).toEqual([]);
     expect(sequential.contradiction).toBeUndefined();
-    expect(sequential.says).toContain("21 operations, 109 events, every property holds");
+    expect(sequential.description).toContain("21 operations, 109 events, every property holds");
   });
 
   it("rejects a property that the experiment doesn't check", () => {
@@ -37,8 +37,8 @@ describe("a register run's figure", () => {
 describe("the quorum register", () => {
   it("runs with a campaign's random faults if they're requested", () => {
     const run = (values: object) => quorumRegisterExperiment.run({ mistake: "read-quorum-too-small", ...values }, 1);
-    expect(run({}).verdicts["recovers"]!.says).toBe("The run ended before the faults did.");
-    expect(run({ faults: "any" }).verdicts["recovers"]!.says).toBe("Clients got replies again after the faults.");
+    expect(run({}).verdicts["recovers"]!.message).toBe("The run ended before the faults did.");
+    expect(run({ faults: "any" }).verdicts["recovers"]!.message).toBe("Clients got replies again after the faults.");
     expect(() => run({ faults: "any", nodes: 5 })).toThrow("Random faults (faults) require 3 nodes; got 5.");
   });
 });

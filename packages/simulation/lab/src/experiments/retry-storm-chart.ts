@@ -59,7 +59,7 @@ export function drawRetryStorm(
               label: `capacity ${dipCapacity} of ${capacity} requests/s`,
             },
           ],
-    says:
+    description:
       capitalize(describe(values, run)) +
       (comparisonRun === undefined
         ? ""

@@ -15,7 +15,7 @@ function buildChart(values: AnyValues, comparison?: { values: AnyValues; name: s
 test("the default run collapses, and its verdict gives the numbers", () => {
   const { verdicts, metrics } = retryStorm.run({}, 1);
   expect(verdicts["recovers"]).toMatchObject({ verdict: "violated" });
-  expect(verdicts["recovers"]!.says).toMatch(/^goodput in the last minute is 0\.0 of \d+\.\d requests\/s offered; /);
+  expect(verdicts["recovers"]!.message).toMatch(/^goodput in the last minute is 0\.0 of \d+\.\d requests\/s offered; /);
   expect(metrics).toMatchObject({ goodput: 0, wastedShare: 100, secondsToRecover: 120 });
 });
 
@@ -94,7 +94,10 @@ test("incompatible values are rejected with a message", () => {
 });
 
 test("the figure shows the run, the labeled control, a per-second reference line, and the dip", () => {
-  const { x, panels, spans, says } = buildChart({}, { values: { policy: "budget" }, name: "with a retry budget" });
+  const { x, panels, spans, description } = buildChart(
+    {},
+    { values: { policy: "budget" }, name: "with a retry budget" },
+  );
   expect(x.length).toBe(150);
   expect(panels.map((panel) => panel.title)).toEqual(["Goodput", "Attempts", "Queue"]);
   for (const { series } of panels) {
@@ -103,8 +106,8 @@ test("the figure shows the run, the labeled control, a per-second reference line
     for (const { values } of series) expect(values.length).toBe(150);
   }
   expect(spans).toEqual([{ from: 20, to: 30, label: "capacity 40 of 100 requests/s" }]);
-  expect(says).toContain("it doesn't recover within the run");
-  expect(says).toMatch(/With a retry budget: .*it recovered \d+ s after the dip/);
+  expect(description).toContain("it doesn't recover within the run");
+  expect(description).toMatch(/With a retry budget: .*it recovered \d+ s after the dip/);
   const goodput = panels[0]!.series.find(({ role }) => role === "run")!.values;
   expect(goodput.slice(-60)).toEqual(Array.from({ length: 60 }, () => 0));
 });

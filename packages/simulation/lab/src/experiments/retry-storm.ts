@@ -15,7 +15,7 @@ function runStorm(values: RetryStormValues, seed: number, record?: Recorder): Ru
   const restOfRun = values.duration - values.calmSeconds - values.dipSeconds;
   return {
     verdicts: {
-      recovers: { verdict: outcome.recovers ? "holds" : "violated", says: describeOutcome(outcome) },
+      recovers: { verdict: outcome.recovers ? "holds" : "violated", message: describeOutcome(outcome) },
     },
     metrics: {
       goodput: outcome.goodput,
@@ -41,7 +41,7 @@ export const retryStorm = defineExperiment({
     "share one retry budget, and rejections are immediate. Service times are exponential and don't depend on the load.",
   parameters: retryStormParameters,
   properties: {
-    recovers: { says: "Goodput in the last 60 s is at least 95% of the offered load." },
+    recovers: { description: "Goodput in the last 60 s is at least 95% of the offered load." },
   },
   metrics: {
     goodput: { label: "goodput in the last minute", unit: "requests/s", digits: 1 },

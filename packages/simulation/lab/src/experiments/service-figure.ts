@@ -12,26 +12,26 @@ const maxPoints = 200;
 interface MainRun {
   readonly graph: ServiceGraph;
   readonly run: GraphRun;
-  readonly says: string;
+  readonly description: string;
 }
 
 interface Control {
   readonly run: GraphRun;
   readonly name: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Draws a service graph run: topology, utilization, time series, latencies, and changes. */
 export function buildServiceDashboard(main: MainRun, control?: Control): ServiceDashboard {
   const { graph, run } = main;
-  const controlSummary = control === undefined ? "" : ` ${capitalize(control.name)}: ${control.says}`;
+  const controlSummary = control === undefined ? "" : ` ${capitalize(control.name)}: ${control.description}`;
   return {
     kind: "service",
     graph: drawTopology(graph, run),
     series: drawSeries(graph, run, control),
     latency: drawHeatMap(graph, run),
     changes: control === undefined ? undefined : { name: control.name, rows: buildChangeRows(run, control.run) },
-    says: main.says + controlSummary,
+    description: main.description + controlSummary,
   };
 }
 
@@ -82,7 +82,7 @@ function drawTopology(graph: ServiceGraph, run: GraphRun): ServiceGraphDiagram {
     kind: "service-graph",
     services: all,
     calls: buildCallEdges(graph, run, measuredSeconds),
-    says: describeGraph(all),
+    description: describeGraph(all),
   };
 }
 
@@ -201,7 +201,7 @@ function drawSeries(graph: ServiceGraph, run: GraphRun, control: Control | undef
       ),
     ],
     spans: buildIncidentSpans(graph, run),
-    says: "",
+    description: "",
   };
 }
 
@@ -244,13 +244,13 @@ function drawHeatMap(graph: ServiceGraph, run: GraphRun): HeatMapChart {
     counts: counts.map((column) => column.slice(first, last + 1)),
     lines: [buildLine("p50", p50), buildLine("p99", p99)],
     spans: buildIncidentSpans(graph, run),
-    says: `p50 ${timeText(latency.p50)}, p99 ${timeText(latency.p99)}, p99.9 ${timeText(latency.p999)}.`,
+    description: `p50 ${timeText(latency.p50)}, p99 ${timeText(latency.p99)}, p99.9 ${timeText(latency.p999)}.`,
   };
 }
 
 const buildIncidentSpans = (graph: ServiceGraph, run: GraphRun): HeatMapChart["spans"] =>
-  (graph.incidents ?? []).flatMap(({ at, until, says, kind }) =>
-    until > at ? [{ from: at / second, to: Math.min(until, run.duration) / second, label: says ?? kind }] : [],
+  (graph.incidents ?? []).flatMap(({ at, until, description, kind }) =>
+    until > at ? [{ from: at / second, to: Math.min(until, run.duration) / second, label: description ?? kind }] : [],
   );
 
 const formatChange = (value: number, unit: FigureChange["unit"]): string => {

@@ -14,7 +14,7 @@ describe("exportRun", () => {
 
   it("describes what opens each format, and uses distinct file extensions", () => {
     expect(new Set(exportFormats.map(({ ending }) => ending)).size).toBe(exportFormats.length);
-    for (const { says } of exportFormats) expect(says).toMatch(/\.$/);
+    for (const { description } of exportFormats) expect(description).toMatch(/\.$/);
   });
 
   it("rejects an unrecorded run with a hint", () => {

@@ -16,7 +16,7 @@ export interface ExportFormat {
   /** The file extension. */
   readonly ending: string;
   /** The tool that opens it, and what it shows. */
-  readonly says: string;
+  readonly description: string;
   readonly write: (run: Run) => string;
 }
 
@@ -25,28 +25,30 @@ export const exportFormats: readonly ExportFormat[] = [
     id: "otlp",
     name: "OTLP JSON",
     ending: ".otlp.json",
-    says: "OpenTelemetry traces, one per operation. Upload the file on Jaeger's Search page.",
+    description: "OpenTelemetry traces, one per operation. Upload the file on Jaeger's Search page.",
     write: toOtlpJson,
   },
   {
     id: "perfetto",
     name: "Perfetto",
     ending: ".perfetto.json",
-    says: "A timeline with a process for each endpoint and an arrow for each message. Opens in ui.perfetto.dev and chrome://tracing.",
+    description:
+      "A timeline with a process for each endpoint and an arrow for each message. Opens in ui.perfetto.dev and chrome://tracing.",
     write: toPerfettoJson,
   },
   {
     id: "shiviz",
     name: "ShiViz log",
     ending: ".shiviz.log",
-    says: "Events with vector clocks, in ShiViz's default format. Shows the happens-before relation as a space-time diagram.",
+    description:
+      "Events with vector clocks, in ShiViz's default format. Shows the happens-before relation as a space-time diagram.",
     write: toShivizLog,
   },
   {
     id: "jepsen",
     name: "Jepsen EDN",
     ending: ".history.edn",
-    says: "The clients' history in Jepsen's format, for Knossos and `fieldbook check`.",
+    description: "The clients' history in Jepsen's format, for Knossos and `fieldbook check`.",
     write: toJepsenEdn,
   },
 ];

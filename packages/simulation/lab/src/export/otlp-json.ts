@@ -87,7 +87,7 @@ class SpanBuilder {
       ...toSpanTimes(0, endedAt),
       attributes,
       ...omitIfEmpty("events", this.#events(-1)),
-      ...(alarm === undefined ? {} : { status: { code: statusCodes.error, message: alarm.says } }),
+      ...(alarm === undefined ? {} : { status: { code: statusCodes.error, message: alarm.message } }),
     };
   }
 

@@ -3,7 +3,7 @@ import type { Fault } from "@fieldbook/engine";
 import type { PlayedScene, RecordedCall } from "./record-scene.ts";
 
 interface Claim {
-  readonly says: RegExp;
+  readonly description: RegExp;
   /** Whether it happened to this node (counted from 0), or to any node if the text names none. */
   happened(played: PlayedScene, node: number): boolean;
 }
@@ -15,37 +15,42 @@ const listFaults = ({ result }: PlayedScene, ...kinds: readonly Fault["kind"][])
   result.run.faults.filter(({ kind }) => kinds.includes(kind));
 
 const claims: readonly Claim[] = [
-  { says: new RegExp(`${nodeNoun}s? (\\d)`, "g"), happened: ({ record }, node) => node < record.nodes },
+  { description: new RegExp(`${nodeNoun}s? (\\d)`, "g"), happened: ({ record }, node) => node < record.nodes },
   {
-    says: new RegExp(`${nodeNoun} (\\d),? (?:crash|restart|is down|was down|loses power)`, "g"),
+    description: new RegExp(`${nodeNoun} (\\d),? (?:crash|restart|is down|was down|loses power)`, "g"),
     happened: hasCrashed,
   },
   {
-    says: new RegExp(`${nodeNoun} (\\d)(?: was the tail and)? (?:is|was) (?:cut off|partitioned)`, "g"),
+    description: new RegExp(`${nodeNoun} (\\d)(?: was the tail and)? (?:is|was) (?:cut off|partitioned)`, "g"),
     happened: ({ record }, node) => record.cuts.some(({ sides }) => sides.flat().includes(node)),
   },
-  { says: /network (?:is cut|breaks|partitions)/g, happened: ({ record }) => record.cuts.length > 0 },
+  { description: /network (?:is cut|breaks|partitions)/g, happened: ({ record }) => record.cuts.length > 0 },
   {
-    says: /delivers [^.]* (?:twice|a second time)/g,
+    description: /delivers [^.]* (?:twice|a second time)/g,
     happened: (played) => listFaults(played, "duplication").length > 0,
   },
   {
-    says: new RegExp(`${nodeNoun} (\\d)'s clock is (?:slow|set)`, "g"),
+    description: new RegExp(`${nodeNoun} (\\d)'s clock is (?:slow|set)`, "g"),
     happened: (played, node) =>
       listFaults(played, "clock-step").some((fault) => "node" in fault && fault.node === `n${node + 1}`),
   },
   {
-    says: new RegExp(`${nodeNoun} (\\d) pauses`, "g"),
+    description: new RegExp(`${nodeNoun} (\\d) pauses`, "g"),
     happened: (played, node) =>
       listFaults(played, "pause").some((fault) => "node" in fault && fault.node === `n${node + 1}`),
   },
-  { says: /power (?:fails|outage)/g, happened: ({ record }) => record.states.some(({ look }) => look === "down") },
+  {
+    description: /power (?:fails|outage)/g,
+    happened: ({ record }) => record.states.some(({ look }) => look === "down"),
+  },
 ];
 
 /** Returns the phrases in a text that the run doesn't support. */
 export const findUnsupportedPhrases = (text: string, played: PlayedScene): readonly string[] =>
-  claims.flatMap(({ says, happened }) =>
-    [...text.matchAll(says)].filter(([, node = "1"]) => !happened(played, Number(node) - 1)).map(([phrase]) => phrase),
+  claims.flatMap(({ description, happened }) =>
+    [...text.matchAll(description)]
+      .filter(([, node = "1"]) => !happened(played, Number(node) - 1))
+      .map(([phrase]) => phrase),
   );
 
 const isWrite = ({ told: description }: RecordedCall): boolean => description.includes(" is acked");
@@ -73,5 +78,5 @@ const losses: readonly (readonly [says: RegExp, shows: Loss])[] = [
 export function showsImpact(impact: string, { record: { calls } }: PlayedScene): boolean | undefined {
   if (!calls.some((call) => /^gets|is acked/.test(call.told))) return undefined;
   const read = calls.find(({ wrong }) => wrong);
-  return read !== undefined && losses.some(([says, shows]) => says.test(impact) && shows(calls, read));
+  return read !== undefined && losses.some(([pattern, shows]) => pattern.test(impact) && shows(calls, read));
 }

@@ -30,9 +30,10 @@ describe.each(lessonCases)("the $id lesson", ({ system, lesson }) => {
   });
 
   it("only mentions letters and numbers that appear in the run", () => {
-    for (const { says } of lesson.steps) {
-      for (const name of findNames(says)) expect(JSON.stringify(record), says).toMatch(new RegExp(`\\b${name}\\b`));
-      expect(findUnsupportedPhrases(says, lessonRun), says).toEqual([]);
+    for (const { description } of lesson.steps) {
+      for (const name of findNames(description))
+        expect(JSON.stringify(record), description).toMatch(new RegExp(`\\b${name}\\b`));
+      expect(findUnsupportedPhrases(description, lessonRun), description).toEqual([]);
     }
   });
 
@@ -48,9 +49,9 @@ describe.each(lessonCases)("the $id lesson", ({ system, lesson }) => {
     for (const { node } of broken.notes) expect(node).toBeLessThan(broken.nodes);
     const badCall = broken.calls.find((call) => call.wrong);
     if (badCall !== undefined) expect(broken.until).toBeGreaterThanOrEqual(badCall.until);
-    for (const name of findNames(bug.says)) expect(JSON.stringify(broken)).toMatch(new RegExp(`\\b${name}\\b`));
-    expect(findUnsupportedPhrases(bug.says, mutantRun), bug.says).toEqual([]);
-    expect(showsImpact(bug.harm, mutantRun), bug.harm).not.toBe(false);
+    for (const name of findNames(bug.description)) expect(JSON.stringify(broken)).toMatch(new RegExp(`\\b${name}\\b`));
+    expect(findUnsupportedPhrases(bug.description, mutantRun), bug.description).toEqual([]);
+    expect(showsImpact(bug.impact, mutantRun), bug.impact).not.toBe(false);
     const { mutant: _, ...correct } = result.plan;
     const control = system.run(correct, result.seed, { judge: [bug.property] });
     expect(control.verdicts[bug.property]).toMatchObject({ verdict: "holds" });

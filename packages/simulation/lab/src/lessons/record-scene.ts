@@ -28,7 +28,7 @@ export interface RecordedCall extends CallView {
 /** A note next to a node at the end of a scene, describing a client's result or the impact. */
 export interface RecordedNote {
   readonly node: number;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A node's state, starting at `at`. */
@@ -50,7 +50,7 @@ export interface RecordedFault {
   readonly node: number;
   readonly from: number;
   readonly until: number;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A recorded run that can be drawn at any point in time. */
@@ -134,7 +134,7 @@ const findConflictNotes = (
     .filter((index) => history[index]!.outcome !== "open")
     .toSorted((a, b) => history[a]!.returned - history[b]!.returned)
     .slice(-2)
-    .map((index) => ({ says: describeCall(history[index]!).told, answer: index }));
+    .map((index) => ({ description: describeCall(history[index]!).told, answer: index }));
 
 function buildSceneRecord(
   result: SystemRun,
@@ -169,7 +169,7 @@ function buildSceneRecord(
     cuts: run.faults.flatMap((fault) => toRecordedPartitions(fault, run)),
     troubles: run.faults.flatMap((fault) => toRecordedFaults(fault, run)),
     notes: notes.map((note) => ({
-      says: note.says,
+      description: note.description,
       node: "node" in note ? note.node : allCalls["answer" in note ? note.answer : note.effect]!.node,
     })),
   };
@@ -246,7 +246,7 @@ function toRecordedPartitions(fault: Fault, { endedAt, endpoints }: Run): Record
 
 function toRecordedFaults(fault: Fault, { endpoints }: Run): RecordedFault[] {
   if (fault.kind !== "pause" && fault.kind !== "clock-step") return [];
-  const says =
+  const description =
     fault.kind === "pause" ? "paused" : `clock ${Math.abs(toMs(fault.by))} ms ${fault.by < 0 ? "behind" : "ahead"}`;
-  return [{ node: endpoints.indexOf(fault.node), from: toMs(fault.at), until: toMs(fault.until), says }];
+  return [{ node: endpoints.indexOf(fault.node), from: toMs(fault.at), until: toMs(fault.until), description }];
 }

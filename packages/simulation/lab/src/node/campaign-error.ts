@@ -10,11 +10,11 @@ export class WorkerDiedError extends CampaignError {}
 /** Thrown when a run hangs and its thread is terminated. */
 export class HungRunError extends WorkerDiedError {
   readonly seed: number;
-  readonly says: string;
+  readonly reason: string;
 
   constructor(seed: number, reason: string) {
     super(`Seed ${seed}: ${reason}`);
     this.seed = seed;
-    this.says = reason;
+    this.reason = reason;
   }
 }

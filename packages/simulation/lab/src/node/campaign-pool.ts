@@ -214,7 +214,7 @@ function sendToThread(
         : watchForHungRun(run, timeout, (seed) => {
             stop();
             void worker.terminate();
-            void explainHang(request, seed, timeout).then((says) => reject(new HungRunError(seed, says)));
+            void explainHang(request, seed, timeout).then((message) => reject(new HungRunError(seed, message)));
           });
     const stop = (): void => {
       unwatch?.();

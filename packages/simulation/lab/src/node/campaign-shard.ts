@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { SystemSettings } from "@fieldbook/engine";
+import { renameFields } from "@fieldbook/kernel/internal";
 import type { SystemTally } from "../systems/system-campaign.ts";
 import { createEmptyTally, mergeSystemTallies } from "../systems/system-campaign.ts";
 import { CampaignError } from "./campaign-error.ts";
@@ -56,9 +57,9 @@ const fields: Readonly<Record<string, (value: unknown) => boolean>> = {
   events: isCount,
   violated: isCount,
   unknown: isCount,
-  firstUnknown: (value) => value === undefined || has({ seed: isCount, says: isString })(value),
+  firstUnknown: (value) => value === undefined || has({ seed: isCount, message: isString })(value),
   violations: isListOf(
-    has({ seed: isCount, property: isString, kind: (kind) => typeof kind === "string", says: isString }),
+    has({ seed: isCount, property: isString, kind: (kind) => typeof kind === "string", message: isString }),
   ),
   endlessSeeds: isListOf(isCount),
   marks: (value) => isRecord(value) && Object.values(value).every(isMark),
@@ -66,6 +67,10 @@ const fields: Readonly<Record<string, (value: unknown) => boolean>> = {
   longestRecovery: isCount,
   digest: isCount,
 };
+
+/** In older files, the `message` of a violation or of `firstUnknown` has another name. */
+const upgradeViolation = (_key: string, value: unknown): unknown =>
+  isRecord(value) && "seed" in value ? renameFields(value, { says: "message" }) : value;
 
 /**
  * Parses the output of `campaign --json` or `--checkpoint`.
@@ -76,7 +81,7 @@ export function readShard(name: string, text: string): CampaignShard {
   const hint = "Use a file that `fieldbook campaign` wrote with --json or --checkpoint";
   let shard: unknown;
   try {
-    shard = JSON.parse(text);
+    shard = JSON.parse(text, upgradeViolation);
   } catch (error) {
     throw new CampaignError(`${name} isn't a campaign result: ${(error as Error).message}. ${hint}.`);
   }

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineIdentity, Evidence } from "../evidence.ts";
-import { splitLegacyEvidence } from "./self-contained-evidence.ts";
+import { splitSelfContained, upgradeResult } from "./older-evidence.ts";
 
 /** Evidence with optional cached figure data, so that the build doesn't have to run the claim. */
 export interface StoredEvidence extends Evidence {
@@ -22,7 +22,7 @@ export class EvidenceError extends UserError {
 }
 
 /** The contents of a claim's file, which stay the same as long as the result does. */
-interface StoredResult extends Pick<Evidence, "claim" | "says" | "sides"> {
+interface StoredResult extends Pick<Evidence, "claim" | "description" | "sides"> {
   readonly figure?: unknown;
 }
 
@@ -44,7 +44,7 @@ const proofsFile = "_proofs.json";
 /** Returns the IDs of the claims that have evidence in a directory. */
 export const listProvedClaims = (dir: string): readonly string[] => Object.keys(readProofs(dir));
 
-const computeHash = (sealed: object): string => createHash("sha256").update(JSON.stringify(sealed)).digest("hex");
+const computeHash = (sealed: unknown): string => createHash("sha256").update(JSON.stringify(sealed)).digest("hex");
 
 /**
  * Reads a claim's stored evidence. Returns undefined if there's none yet.
@@ -68,15 +68,16 @@ function readWithProofs(
   const hint = `Recreate it: npx --no-install fieldbook verify ${claimId} --write`;
   const data = readJson(path, hint);
   if (data === undefined) return undefined;
-  if (!isStoredResult(data)) throw new EvidenceError(`${path} is incomplete. ${hint}`);
-  const parts = splitLegacyEvidence(data) ?? { result: data, proof: getProofs()[claimId], sealed: data };
+  const parts = splitSelfContained(data) ?? { result: data, proof: getProofs()[claimId], sealed: data };
+  const result = upgradeResult(parts.result);
+  if (!isStoredResult(result)) throw new EvidenceError(`${path} is incomplete. ${hint}`);
   if (parts.proof === undefined) throw new EvidenceError(`${path} has no line in ${proofsFile}. ${hint}`);
   const { version, digest, date, figure: key, seal } = parts.proof;
   if (!computeHash(parts.sealed).startsWith(seal)) {
     throw new EvidenceError(`${path} was edited after it was written. ${hint}`);
   }
-  const { claim, says, sides, figure } = parts.result;
-  const evidence = { claim, says, engine: { version, digest }, date, sides };
+  const { claim, description, sides, figure } = result;
+  const evidence = { claim, description, engine: { version, digest }, date, sides };
   return key === undefined ? evidence : { ...evidence, figure: { key, shown: figure } };
 }
 
@@ -93,11 +94,11 @@ function readJson(path: string, hint: string): unknown {
 
 function isStoredResult(data: unknown): data is StoredResult {
   if (typeof data !== "object" || data === null) return false;
-  const { claim, says, sides } = data as Record<string, unknown>;
+  const { claim, description, sides } = data as Record<string, unknown>;
   const sideRecord = sides as Record<string, unknown> | undefined;
   return (
     typeof claim === "string" &&
-    typeof says === "string" &&
+    typeof description === "string" &&
     ["claim", "control"].every((side) => typeof sideRecord?.[side] === "object")
   );
 }
@@ -109,11 +110,11 @@ const readProofs = (dir: string): Readonly<Record<string, Proof>> =>
   >;
 
 /** Also removes the proofs of claims whose files are gone. */
-export function writeEvidence(dir: string, { claim, says, engine, date, sides, figure }: StoredEvidence): void {
+export function writeEvidence(dir: string, { claim, description, engine, date, sides, figure }: StoredEvidence): void {
   mkdirSync(dir, { recursive: true });
-  const result: StoredResult = { claim, says, sides, ...(figure && { figure: figure.shown }) };
+  const result: StoredResult = { claim, description, sides, ...(figure && { figure: figure.shown }) };
   // Keep the figure's numbers on one line.
-  const text = JSON.stringify({ claim, says, sides }, null, 2);
+  const text = JSON.stringify({ claim, description, sides }, null, 2);
   const figureJson = figure === undefined ? "" : `,\n  "figure": ${JSON.stringify(figure.shown)}`;
   writeFileAtomically(join(dir, `${claim}.json`), `${text.slice(0, -2)}${figureJson}\n}\n`);
 

@@ -9,7 +9,7 @@ const makeSystem = (fanOut: number) =>
   defineSystem({
     id: "halting",
     title: "",
-    says: "",
+    description: "",
     leavesOut: "",
     source: "",
     node: defineNode<{ halted: boolean }, Halt, never>({
@@ -35,7 +35,7 @@ const makeSystem = (fanOut: number) =>
         k > 0 ? undefined : { f: "halt", input: null, body: { type: "halt" as const }, node: 0, think: 0 },
       complete: () => ({ outcome: "ok" }),
     }),
-    properties: [{ id: "none", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
+    properties: [{ id: "none", description: "", judge: () => ({ verdict: "holds", message: "" }) }],
   });
 
 it("identifies the message type behind a storm", () => {

@@ -17,13 +17,13 @@ import type { CampaignRunner } from "./prove.ts";
 const experiment = findExperiment("quorum-register");
 const staleReadClaim: Claim = claim({
   id: "a-claim-for-tests",
-  says: "Without read repair a later read can return an older value.",
+  description: "Without read repair a later read can return an older value.",
   experiment,
   parameters: { readRepair: false },
   expect: violated("linearizable", { seeds: 120 }),
   control: {
     label: "Repair",
-    says: "Reads are never stale.",
+    description: "Reads are never stale.",
     parameters: {},
     expect: holds("linearizable", { seeds: 120 }),
   },
@@ -98,7 +98,7 @@ describe("a campaign on worker threads", () => {
         },
       });
       export const leaky = defineSystem({
-        id: "leaky", title: "", says: "", leavesOut: "", source: "", node, config: undefined,
+        id: "leaky", title: "", description: "", leavesOut: "", source: "", node, config: undefined,
         nodes: { default: 1, min: 1, max: 1 }, clients: 1, operations: 1, survives: [], sometimes: [], mutants: [],
         workload: () => ({
           clients: 1,
@@ -106,7 +106,7 @@ describe("a campaign on worker threads", () => {
           next: (_client, k) => (k === 0 ? { f: "look", input: null, body: { type: "look" }, node: 0, think: 0 } : undefined),
           complete: () => ({ outcome: "ok", output: null }),
         }),
-        properties: [{ id: "none", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
+        properties: [{ id: "none", description: "", judge: () => ({ verdict: "holds", message: "" }) }],
       });`;
     // Each version needs its own file, because the workers cache modules.
     const run = (name: string, code: string) => {
@@ -131,10 +131,10 @@ describe("a campaign on worker threads", () => {
         },
       });
       export const spinning = defineSystem({
-        id: "spinning", title: "", says: "", leavesOut: "", source: "", node, config: undefined,
+        id: "spinning", title: "", description: "", leavesOut: "", source: "", node, config: undefined,
         nodes: { default: 1, min: 1, max: 1 }, clients: 0, operations: 0, survives: [], mutants: [],
         workload: () => ({ clients: 0, timeout: 1, next: () => undefined, complete: () => ({ outcome: "ok" }) }),
-        properties: [{ id: "none", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
+        properties: [{ id: "none", description: "", judge: () => ({ verdict: "holds", message: "" }) }],
       });`;
     writeFileSync(file, text);
     const shortTimeoutPool = new CampaignPool(1, 500);
@@ -142,7 +142,7 @@ describe("a campaign on worker threads", () => {
     await expect(shortTimeoutPool.runSystem(request)).resolves.toMatchObject({
       runs: 1,
       violated: 1,
-      violations: [{ seed: 1, property: "no-error", says: `A handler or property doesn't return (${file}:5)` }],
+      violations: [{ seed: 1, property: "no-error", message: `A handler or property doesn't return (${file}:5)` }],
     });
     await shortTimeoutPool.close();
   });
@@ -203,7 +203,7 @@ describe("evidence files", () => {
 
   it("are only current for the same claim and the same engine", () => {
     expect(isCurrent(evidence, staleReadClaim, engine)).toBe(true);
-    expect(isCurrent(evidence, { ...staleReadClaim, says: "Something else." }, engine)).toBe(false);
+    expect(isCurrent(evidence, { ...staleReadClaim, description: "Something else." }, engine)).toBe(false);
     expect(isCurrent(evidence, { ...staleReadClaim, parameters: { readRepair: false, nodes: 5 } }, engine)).toBe(false);
     expect(isCurrent(evidence, { ...staleReadClaim, expect: violated("linearizable", { seeds: 121 }) }, engine)).toBe(
       false,
@@ -214,7 +214,7 @@ describe("evidence files", () => {
   it("round-trip, and leave no partial files", () => {
     writeEvidence(dir, evidence);
     expect(readEvidence(dir, staleReadClaim.id)).toEqual(evidence);
-    const figure = { key: "0123456789ab", shown: { says: "} at the end", run: [1, 2.5, null] } };
+    const figure = { key: "0123456789ab", shown: { description: "} at the end", run: [1, 2.5, null] } };
     writeEvidence(dir, { ...evidence, figure });
     expect(readEvidence(dir, staleReadClaim.id)).toEqual({ ...evidence, figure });
     expect(readdirSync(dir).toSorted()).toEqual(["_proofs.json", `${staleReadClaim.id}.json`].toSorted());

@@ -23,7 +23,7 @@ export async function proveClaim(claim: Claim, pool: CampaignRunner, options: Pr
   const control = await proveSide(claim, claim.control, pool, (done) => onProgress(claim.expect.seeds + done, total));
   return {
     claim: claim.id,
-    says: claim.says,
+    description: claim.description,
     engine: options.engine,
     date: options.date,
     sides: { claim: claimSide, control },

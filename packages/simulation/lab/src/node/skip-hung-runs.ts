@@ -33,7 +33,7 @@ export async function runSkippingHungRuns<Chunk extends SystemChunk>(
       consecutive = 0;
     } catch (error) {
       if (!(error instanceof HungRunError)) throw error;
-      hungRuns.set(error.seed, tallyHungRun(error.seed, error.says));
+      hungRuns.set(error.seed, tallyHungRun(error.seed, error.reason));
     }
   }
   return tally;

@@ -50,7 +50,9 @@ const maxEvents = 5_000_000;
 type FinishedRun = PreparedRun & { readonly result: SystemRun; readonly measured: Measurement };
 
 const summarize = ({ result: { run, verdicts }, measured, measuredFrom }: FinishedRun): RunResult => ({
-  verdicts: Object.fromEntries(Object.entries(verdicts).map(([name, { verdict, says }]) => [name, { verdict, says }])),
+  verdicts: Object.fromEntries(
+    Object.entries(verdicts).map(([name, { verdict, message }]) => [name, { verdict, message }]),
+  ),
   metrics: measured.metrics(run, measuredFrom),
   traceHash: run.traceHash,
   events: run.events,
@@ -71,7 +73,7 @@ export function defineSystemExperiment<const Specs extends ParameterSpecs>(
   for (const name of checkedProperties) {
     const property = system.properties.find((candidate) => candidate.id === name);
     if (property === undefined) throw new ExperimentError(`System "${system.id}" has no property "${name}".`);
-    specs[name] = { says: property.says };
+    specs[name] = { description: property.description };
   }
   const runOnce = (values: ValuesOf<Specs>, seed: number, judge: readonly string[], record = false): FinishedRun => {
     const prepared = definition.prepare(values, seed, () => measurement.leader);

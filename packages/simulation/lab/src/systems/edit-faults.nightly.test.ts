@@ -33,11 +33,11 @@ describe("editing a run's faults", () => {
         const plan = system.plan({ faults: "calm" }, faultFreeSeed);
         for (const { kind, survived } of faultChoices(system)) {
           if (!survived) continue;
-          const { verdict, property, says } = system.run(
+          const { verdict, property, message } = system.run(
             withFaults(plan, [addedFault(kind, plan, "n1")]),
             faultFreeSeed,
           );
-          expect([kind, verdict, `${property} ${says}`]).not.toContain("violated");
+          expect([kind, verdict, `${property} ${message}`]).not.toContain("violated");
         }
       }
     },
@@ -70,7 +70,7 @@ describe("editing a run's faults", () => {
   });
 
   it("doesn't clip a fault that lasts until the end of the run", () => {
-    const plan = planScene(raft, raft.harm["stale-leaders-are-awaited"]!);
+    const plan = planScene(raft, raft.counterexamples["stale-leaders-are-awaited"]!);
     const [first, ...others] = plan.faults;
     expect(others.every(({ until }) => until > plan.until)).toBe(true);
     expect(withFaults(plan, others).faults).toEqual(others);

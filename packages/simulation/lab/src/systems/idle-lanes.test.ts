@@ -19,7 +19,7 @@ const fullDiagram = buildSpaceTimeDiagram({
   clocks: plan.clocks,
   describe: () => "",
   conflicting: [],
-  says: "",
+  description: "",
 });
 
 describe("a shrunk run's diagram", () => {

@@ -6,7 +6,7 @@ import { buildMetricSpecs } from "./system-metrics.ts";
 
 /** One node that's busy from second 1 to 3 and from second 5 on, and fails once in each period. */
 const metrics: NonNullable<NodeMeasures<unknown>["metrics"]> = {
-  busy: { label: "busy", lasts: () => (node) => node.state === "busy" },
+  busy: { label: "busy", duration: () => (node) => node.state === "busy" },
   failures: { label: "failures", happens: () => (node) => (node.state === "busy" ? 1 : 0) },
   calls: { label: "calls", count: ({ history }) => history },
   nodes: { label: "nodes", count: ({ nodes }) => nodes.length },

@@ -7,7 +7,7 @@ const second = 1_000_000;
 
 export const toMetricSpec = (metric: Metric): MetricSpec => ({
   label: metric.label,
-  unit: "duration" in metric || "lasts" in metric ? "s" : "",
+  unit: "duration" in metric ? "s" : "",
   digits: 2,
 });
 
@@ -37,7 +37,7 @@ export class Meters {
     this.#tracked = this.#metrics.flatMap(([name, metric]): TrackedMetric[] => {
       if ("count" in metric) return [];
       const isDuration = !("happens" in metric);
-      const meter = "happens" in metric ? metric.happens() : "duration" in metric ? metric.duration() : metric.lasts();
+      const meter = "happens" in metric ? metric.happens() : metric.duration();
       return [{ name, isDuration, meter, readings: [] }];
     });
     this.active = this.#tracked.length > 0;

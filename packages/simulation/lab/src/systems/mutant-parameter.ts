@@ -5,7 +5,10 @@ import type { ChoiceParameter } from "../parameters.ts";
 export const createMutantParameter = (mutants: System["mutants"]): ChoiceParameter => ({
   kind: "choice",
   label: "injected bug",
-  options: [{ value: "none", label: "none" }, ...mutants.map(({ id, says }) => ({ value: id, label: says }))],
+  options: [
+    { value: "none", label: "none" },
+    ...mutants.map(({ id, description }) => ({ value: id, label: description })),
+  ],
   default: "none",
   help: "A known bug to inject into the protocol.",
 });

@@ -7,7 +7,7 @@ export class Requests {
   /** For each delivered request: its description, whether its key is just the target node, and its content. */
   readonly #delivered = new Map<
     number,
-    { readonly says: string; readonly hasKey: boolean; readonly content: string }
+    { readonly description: string; readonly hasKey: boolean; readonly content: string }
   >();
   /** The nodes that received each request from its client. */
   readonly #recipients = new Map<number, Set<number>>();
@@ -21,9 +21,9 @@ export class Requests {
       const operation = history[id];
       if (kind !== "message" || handled[cause]?.kind !== "call" || operation === undefined) continue;
       this.#recipients.set(id, (this.#recipients.get(id) ?? new Set()).add(endpoint));
-      const says = describeMessage(event) ?? label;
+      const description = describeMessage(event) ?? label;
       this.#delivered.set(id, {
-        says: says === label ? "" : says,
+        description: description === label ? "" : description,
         hasKey: "key" in body! || operation.key !== endpoint,
         content: withoutMessageId(body!),
       });
@@ -33,8 +33,8 @@ export class Requests {
   /** Formats a request without its result, such as "read key 0". */
   formatRequest(id: number): string {
     const operation = this.#history[id]!;
-    const { says = "" } = this.#delivered.get(id) ?? {};
-    return says === "" ? this.#formatWithoutResult(id, operation) : says;
+    const { description = "" } = this.#delivered.get(id) ?? {};
+    return description === "" ? this.#formatWithoutResult(id, operation) : description;
   }
 
   /** Whether the client sent this request to the given node. */

@@ -7,7 +7,7 @@ import { countResponsesBySlot } from "./system-metrics.ts";
 /** Plots replies per second and the current leader, for runs with too many messages to draw. */
 export function drawRunSeries(
   system: System,
-  { run, plan, verdict, says }: SystemRun,
+  { run, plan, verdict, message }: SystemRun,
   leaderships: readonly Leadership[],
   slot: number,
 ): TimeSeriesChart {
@@ -15,7 +15,7 @@ export function drawRunSeries(
   const seconds = slot / 1_000_000;
   const title = plan.mutant === undefined ? system.title : `${system.title}, mutant ${plan.mutant}`;
   const downtimeSeconds = responses.filter((count) => count === 0).length * seconds;
-  const violation = verdict === "violated" ? ` ${says}` : "";
+  const violation = verdict === "violated" ? ` ${message}` : "";
   return {
     kind: "time-series",
     x: responses.map((_, index) => index * seconds),
@@ -48,7 +48,7 @@ export function drawRunSeries(
         to: Math.min(fault.until, run.endedAt) / 1_000_000,
         label: describeFault(fault).replace(/ (from|at) [\d.]+ ms( to [\d.]+ ms)?$/, ""),
       })),
-    says: `${title}: ${run.history.length} operations in ${(run.endedAt / 1_000_000).toFixed(0)} s; no client got a response for ${downtimeSeconds.toFixed(0)} s.${violation}`,
+    description: `${title}: ${run.history.length} operations in ${(run.endedAt / 1_000_000).toFixed(0)} s; no client got a response for ${downtimeSeconds.toFixed(0)} s.${violation}`,
   };
 }
 

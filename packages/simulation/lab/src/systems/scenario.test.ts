@@ -59,7 +59,7 @@ test("a scenario rejects unknown settings, and rejects `writes` for a system wit
         nodes: 3,
         clients: 1,
         calls: { pause: 1_000, timeout: 100_000, writes: 10 },
-        lasts: 1_000,
+        duration: 1_000,
         config,
       }),
     });

@@ -1,5 +1,3 @@
-import { resolveAliases } from "@fieldbook/kernel/internal";
-import type { Aliased } from "@fieldbook/kernel/internal";
 import type { Fault, System } from "@fieldbook/engine";
 import { drawExponential, exponential, keyedRandom, milliseconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
@@ -28,7 +26,7 @@ export interface ScenarioDefinition<Specs extends ParameterSpecs> {
   /** Turns a run's messages and states into the events of a scene. Default: they're recorded as they are. */
   narrate?(events: ProtocolEvents, values: ValuesOf<Specs> & { readonly mistake: string }, record: Recorder): void;
   validate?(values: ValuesOf<Specs>): string | undefined;
-  setup(values: ValuesOf<Specs>, seed: number): Aliased<Setup, "lasts", "duration">;
+  setup(values: ValuesOf<Specs>, seed: number): Setup;
 }
 
 /**
@@ -49,10 +47,10 @@ export function scenario<const Specs extends ParameterSpecs>(definition: Scenari
     validate: (values) => definition.validate?.(values),
     ...(definition.narrate && { narrate: definition.narrate }),
     prepare(values, seed, leader) {
-      const setup = resolveAliases(definition.setup(values, seed), { duration: "lasts" }) as Setup;
+      const setup = definition.setup(values, seed);
       const problem = findSetupProblem(setup, system);
       if (problem !== undefined) throw new ExperimentError(`Scenario "${id}": ${problem}`);
-      const { nodes, clients, calls, lasts: duration, config, faults = [], absent, measuredFrom } = setup;
+      const { nodes, clients, calls, duration, config, faults = [], absent, measuredFrom } = setup;
       const { retry } = calls;
       const { latency: latencyDistribution = exponential(milliseconds(5), milliseconds(1)) } = setup;
       return {

@@ -4,7 +4,7 @@ import type { Run } from "@fieldbook/engine";
 export interface SentMessage {
   readonly at: number;
   /** The node's description of the message. */
-  readonly says: string;
+  readonly description: string;
 }
 
 export const getMessageKey = ({
@@ -26,7 +26,7 @@ export function indexSentMessages({ trace, endpoints }: Run): ReadonlyMap<string
     const link = { from: endpoints[a]!, to: endpoints[b]! };
     const k = counts.get(getMessageKey({ ...link, k: 0 })) ?? 0;
     counts.set(getMessageKey({ ...link, k: 0 }), k + 1);
-    messages.set(getMessageKey({ ...link, k }), { at: time, says: label });
+    messages.set(getMessageKey({ ...link, k }), { at: time, description: label });
   }
   return messages;
 }

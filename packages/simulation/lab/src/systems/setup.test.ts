@@ -12,7 +12,7 @@ const run = (system: string, changes: object): unknown =>
     summary: "",
     system: findSystem(system),
     parameters: {},
-    setup: () => ({ nodes: 3, clients: 1, calls, lasts: 1_000, ...changes }),
+    setup: () => ({ nodes: 3, clients: 1, calls, duration: 1_000, ...changes }),
   }).run({}, 1);
 
 it.each([

@@ -2,7 +2,7 @@ import type { Value } from "@fieldbook/check";
 import { nodesProblem } from "@fieldbook/engine";
 import type { Fault, System } from "@fieldbook/engine";
 import type { Distribution, Microseconds } from "@fieldbook/kernel";
-import { resolveAliases } from "@fieldbook/kernel/internal";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import { suggest } from "@fieldbook/load";
 import { faultsProblem } from "./validate-faults.ts";
 import type { SteadyCalls } from "./steady-calls.ts";
@@ -13,7 +13,7 @@ export interface Setup {
   readonly clients: number;
   readonly calls: SteadyCalls;
   /** The run's duration. */
-  readonly lasts: Microseconds;
+  readonly duration: Microseconds;
   /** The warm-up period, which metrics ignore so that a leader can be elected. Default: 0. */
   readonly measuredFrom?: Microseconds;
   /** Config overrides, in the config's own units. */
@@ -31,7 +31,7 @@ type Fields<Shape> = {
   readonly [Name in keyof Shape]-?: undefined extends Shape[Name] ? "optional" : "required";
 };
 
-const setupFields: Fields<Omit<Setup, "lasts"> & { duration: Microseconds }> = {
+const setupFields: Fields<Setup> = {
   nodes: "required",
   clients: "required",
   calls: "required",
@@ -56,9 +56,9 @@ const callsFields: Fields<SteadyCalls> = {
  * Returns an error message, or undefined.
  */
 export function findSetupProblem(setup: Setup, system: Pick<System, "id" | "nodes">): string | undefined {
-  // Messages use the documented name.
-  const documented = resolveAliases(setup, { lasts: "duration" }) as object;
-  const problem = validateFields("setup", documented, setupFields) ?? validateFields("calls", setup.calls, callsFields);
+  const oldName = findRenamedField(setup, { lasts: "duration" });
+  if (oldName !== undefined) return `\`setup\` ${oldName}.`;
+  const problem = validateFields("setup", setup, setupFields) ?? validateFields("calls", setup.calls, callsFields);
   if (problem !== undefined) return problem;
   const { min, fewest = min } = system.nodes;
   const nodesError = nodesProblem({ ...system.nodes, min: fewest }, setup.nodes);

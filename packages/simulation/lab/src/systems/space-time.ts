@@ -17,7 +17,7 @@ export interface SpaceTimeOptions {
   /** History indexes of the conflicting operations. */
   readonly conflicting: readonly number[];
   readonly contradiction?: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 type Draft<Shape> = { -readonly [Field in keyof Shape]: Shape[Field] };
@@ -45,7 +45,7 @@ export function buildSpaceTimeDiagram(options: SpaceTimeOptions): SpaceTimeDiagr
     clocks: options.clocks.flatMap((clock, node) => describeClock(clock, getLane(node))),
     focus: computeFocusWindow(options),
     contradiction: options.contradiction,
-    says: options.says,
+    description: options.description,
   };
 }
 

@@ -18,7 +18,7 @@ const checkLinearizability = (
       nodes: system.nodes.default,
       clients: 3,
       calls: { pause: 20_000, timeout: 500_000, ...calls },
-      lasts: 3_000_000,
+      duration: 3_000_000,
     }),
   }).run({}, 1);
   return verdicts["linearizable"]?.verdict;

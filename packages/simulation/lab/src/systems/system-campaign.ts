@@ -9,7 +9,7 @@ export interface Violation {
   readonly seed: number;
   readonly property: string;
   readonly kind: string;
-  readonly says: string;
+  readonly message: string;
 }
 
 /** How often a coverage point was reached, or how close the runs came. */
@@ -31,7 +31,7 @@ export interface SystemTally {
   readonly violated: number;
   readonly unknown: number;
   /** The first run without a verdict, if there is one. */
-  readonly firstUnknown?: Pick<Violation, "seed" | "says">;
+  readonly firstUnknown?: Pick<Violation, "seed" | "message">;
   /** The first ten violations. */
   readonly violations: readonly Violation[];
   /** The first ten seeds whose runs hung. These count as violations. */
@@ -90,7 +90,7 @@ export const createEmptyTally = (firstSeed: number): SystemTally => ({
   digest: 0,
 });
 
-function tallyRun({ seed, run, verdict, property, kind, says }: SystemRun): SystemTally {
+function tallyRun({ seed, run, verdict, property, kind, message }: SystemRun): SystemTally {
   const recovered = run.recovered?.reached === true ? run.recovered.at : undefined;
   const marks = Object.fromEntries(
     [...run.marks].map(([label, { times, reached, of }]) => [label, { runs: times > 0 ? 1 : 0, reached, of }]),
@@ -101,8 +101,8 @@ function tallyRun({ seed, run, verdict, property, kind, says }: SystemRun): Syst
     events: run.events,
     violated: verdict === "violated" ? 1 : 0,
     unknown: verdict === "unknown" ? 1 : 0,
-    ...(verdict === "unknown" && { firstUnknown: { seed, says } }),
-    violations: verdict === "violated" ? [{ seed, property, kind, says }] : [],
+    ...(verdict === "unknown" && { firstUnknown: { seed, message } }),
+    violations: verdict === "violated" ? [{ seed, property, kind, message }] : [],
     endlessSeeds: [],
     marks,
     recovery: computeExactMoments(recovered === undefined ? [] : [recovered]),
@@ -112,11 +112,11 @@ function tallyRun({ seed, run, verdict, property, kind, says }: SystemRun): Syst
 }
 
 /** Returns the tally for a single hung run. */
-export const tallyHungRun = (seed: number, says: string): SystemTally => ({
+export const tallyHungRun = (seed: number, message: string): SystemTally => ({
   ...createEmptyTally(seed),
   runs: 1,
   violated: 1,
-  violations: [{ seed, property: errorProperty, kind: endless, says }],
+  violations: [{ seed, property: errorProperty, kind: endless, message }],
   endlessSeeds: [seed],
 });
 

@@ -13,9 +13,9 @@ import { drawFaultBars } from "./system-faults.ts";
 export function systemPicture(system: System, result: SystemRun): SpaceTimeDiagram {
   const { run, plan, verdict, operations } = result;
   const title = plan.mutant === undefined ? system.title : `${system.title}, mutant ${plan.mutant}`;
-  const says =
+  const description =
     verdict === "violated"
-      ? `${title}: ${result.says}`
+      ? `${title}: ${result.message}`
       : `${title}: ${run.history.length} operations, ${run.events} events, every property holds.`;
   const diagram = buildSpaceTimeDiagram({
     run,
@@ -23,9 +23,9 @@ export function systemPicture(system: System, result: SystemRun): SpaceTimeDiagr
     clocks: plan.clocks,
     describe: createOperationLabeler(run),
     conflicting: operations,
-    // If no operations conflict, `says` explains the violation.
-    ...(operations.length > 0 ? { contradiction: result.says } : {}),
-    says,
+    // If no operations conflict, `description` explains the violation.
+    ...(operations.length > 0 ? { contradiction: result.message } : {}),
+    description,
   });
   const withFaultBars = { ...diagram, faults: drawFaultBars(run.faults, run.endedAt, diagram.lanes) };
   // Hide idle lanes in shrunk runs. Other runs keep them, so that they can be compared side by side.

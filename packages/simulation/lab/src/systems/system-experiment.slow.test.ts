@@ -24,13 +24,13 @@ test("every system is an experiment that claims can use", () => {
 test("a claim holds for the correct system and fails for the mutant", () => {
   const oneLeader = claim({
     id: "one-leader",
-    says: "Each Raft term has one leader.",
+    description: "Each Raft term has one leader.",
     experiment: raft,
     parameters: { nodes: 5, spares: 0 },
     expect: holds("election-safety", { seeds: 50 }),
     control: {
       label: "Half the votes win",
-      says: "Two leaders are elected in the same term.",
+      description: "Two leaders are elected in the same term.",
       parameters: { nodes: 4, spares: 0, mistake: "half-elects" },
       expect: violated("election-safety", { seeds: 50 }),
     },

@@ -76,7 +76,11 @@ export function systemExperiment(system: System): AnyExperiment {
   const parameters = {
     mistake: createMutantParameter(system.mutants),
     nodes: {
-      ...integer("nodes", { default: nodes.default, min: nodes.min, max: nodes.max }, nodes.says ?? "Number of nodes."),
+      ...integer(
+        "nodes",
+        { default: nodes.default, min: nodes.min, max: nodes.max },
+        nodes.description ?? "Number of nodes.",
+      ),
       step: nodes.step,
     },
     clients: integer(
@@ -96,7 +100,7 @@ export function systemExperiment(system: System): AnyExperiment {
   return defineSystemExperiment<ParameterSpecs>({
     id: system.id,
     title: system.title,
-    summary: system.says,
+    summary: system.description,
     leavesOut: system.leavesOut,
     parameters,
     system,

@@ -62,7 +62,7 @@ describe("a figure's faults", () => {
     ];
     const [crash, ...later] = drawFaultBars(faults, 500_000, lanes);
     expect(crash).toMatchObject({ index: 0, from: 10_000, to: 500_000, instant: false });
-    expect(crash!.says).toBe("crash of n1 from 10.0 ms to the end of the run");
+    expect(crash!.description).toBe("crash of n1 from 10.0 ms to the end of the run");
     expect(later).toEqual([]);
   });
 

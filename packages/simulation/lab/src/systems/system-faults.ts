@@ -27,7 +27,7 @@ export function drawFaultBars(faults: readonly Fault[], endedAt: number, lanes: 
         return lane < 0 ? [] : [lane];
       }),
       label: labelFault(fault),
-      says: describeClippedFault(fault, endedAt),
+      description: describeClippedFault(fault, endedAt),
     }))
     .filter(({ from }) => from < endedAt)
     .toSorted((a, b) => a.from - b.from || a.index - b.index);

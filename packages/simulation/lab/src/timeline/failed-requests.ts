@@ -53,13 +53,13 @@ export function buildFailedRequestLines(
       return {
         time: operation.calledAt,
         where: client,
-        says: `requests “${request}”: ${reaction.node} ${reaction.action}`,
+        description: `requests “${request}”: ${reaction.node} ${reaction.action}`,
       };
     });
     const rest = calls.slice(listedCalls.length);
     if (rest.length === 0) return lines;
-    const says = `${rest.length} more attempts failed: ${summarizeReactions(rest.map(({ reaction }) => reaction))}`;
-    return [...lines, { time: rest.at(-1)!.operation.calledAt, where: client, says }];
+    const description = `${rest.length} more attempts failed: ${summarizeReactions(rest.map(({ reaction }) => reaction))}`;
+    return [...lines, { time: rest.at(-1)!.operation.calledAt, where: client, description }];
   });
 }
 

@@ -27,22 +27,25 @@ export function buildFaultLines(
       !(selfEvidentFaults.has(part.fault.kind) && shownTimes.has(part.fault.at))
     ) {
       const { at, until } = part.fault;
-      faults.push({ time: at, where: "fault:", says: `${describeFaultKind(part.fault)} until ${inMs(until)}` });
+      faults.push({ time: at, where: "fault:", description: `${describeFaultKind(part.fault)} until ${inMs(until)}` });
     }
     const message =
       needed && part.kind === "message" && part.arrives.length === 0 ? sent.get(getMessageKey(part)) : undefined;
     if (part.kind !== "message" || message === undefined) continue;
-    const says = `“${message.says}” from ${part.from} to ${part.to}`;
-    const existing = lost.get(says);
-    if (existing === undefined) lost.set(says, { line: { time: message.at, where: "lost:", says }, count: 1 });
+    const description = `“${message.description}” from ${part.from} to ${part.to}`;
+    const existing = lost.get(description);
+    if (existing === undefined)
+      lost.set(description, { line: { time: message.at, where: "lost:", description }, count: 1 });
     else existing.count += 1;
   }
   const losses = [...lost.values()].map(({ line, count }) =>
-    count === 1 ? line : { ...line, says: `${line.says}, and ${count - 1} more like it` },
+    count === 1 ? line : { ...line, description: `${line.description}, and ${count - 1} more like it` },
   );
   return { faults, losses };
 }
 
 /** Returns a line for the first protocol deviation, unless that's the violation itself. */
 export const buildDeviationLines = ({ step, property }: SystemRun): TimelineLine[] =>
-  step === undefined || step.property === property ? [] : [{ time: step.at, where: "deviation:", says: step.says }];
+  step === undefined || step.property === property
+    ? []
+    : [{ time: step.at, where: "deviation:", description: step.message }];

@@ -11,7 +11,7 @@ const delivery = (time: number, node: string, type: string, from: string, view?:
   view,
 });
 const formatEvents = (...events: readonly TimelineEvent[]): string[] =>
-  groupEvents(events).map(({ where, says }) => `${where} ${says}`);
+  groupEvents(events).map(({ where, description }) => `${where} ${description}`);
 
 it("merges a broadcast into one line, with each node's view", () => {
   const prepares = [delivery(5, "n2", "prepare", "n1", "follows"), delivery(5, "n3", "prepare", "n1", "follows")];

@@ -46,7 +46,11 @@ function formatGroup(group: readonly TimelineEvent[]): TimelineLine {
   const senders = dedupe(group.flatMap(({ from }) => from ?? []));
   const from = senders.length === 0 ? "" : ` from ${formatList(senders)}`;
   const verb = nodes.length > 1 ? action.replace(/^receives /, "receive ") : action;
-  return { time, where: nodes.join(", "), says: `${verb}${from}${detail}${logged}${formatViews(group, nodes.length)}` };
+  return {
+    time,
+    where: nodes.join(", "),
+    description: `${verb}${from}${detail}${logged}${formatViews(group, nodes.length)}`,
+  };
 }
 
 function formatViews(group: readonly TimelineEvent[], nodes: number): string {

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { collapseRepetitions, mergeDeliveries } from "./repetitions.ts";
 
-const makeLines = (...entries: readonly string[]) => entries.map((says, time) => ({ time, where: "n1", says }));
+const makeLines = (...entries: readonly string[]) =>
+  entries.map((description, time) => ({ time, where: "n1", description }));
 const summarize = (...entries: readonly string[]): string[] =>
-  collapseRepetitions(makeLines(...entries)).map(({ says }) => says);
+  collapseRepetitions(makeLines(...entries)).map(({ description }) => description);
 
 it("shows a repeating cycle twice, followed by a count", () => {
   const cycles = Array.from({ length: 5 }, (_, index) => [`sends ${index}`, "is rejected"]).flat();
@@ -24,9 +25,13 @@ it("doesn't collapse a cycle that only repeats three times", () => {
 });
 
 it("merges consecutive deliveries, except for the last line", () => {
-  const delivery = (time: number, where: string, type: string) => ({ time, where, says: `receives “${type}” from n1` });
+  const delivery = (time: number, where: string, type: string) => ({
+    time,
+    where,
+    description: `receives “${type}” from n1`,
+  });
   const formatMerged = (...deliveries: readonly ReturnType<typeof delivery>[]): string[] =>
-    mergeDeliveries(deliveries).map(({ where, says }) => `${where} ${says}`);
+    mergeDeliveries(deliveries).map(({ where, description }) => `${where} ${description}`);
   const prepares = [
     delivery(1_000, "n2", "prepare"),
     delivery(2_000, "n3", "prepare"),

@@ -16,19 +16,23 @@ export function mergeDeliveries(lines: readonly TimelineLine[]): readonly Timeli
   for (const line of lines) {
     const group = groups.at(-1);
     const first = group?.[0];
-    const isSame = line.says.startsWith("receives ") && line.says === first?.says && line.time > first.time;
+    const isSame =
+      line.description.startsWith("receives ") && line.description === first?.description && line.time > first.time;
     if (isSame && line !== lines.at(-1) && group!.every(({ where }) => where !== line.where)) group!.push(line);
     else groups.push([line]);
   }
   return groups.map(([first, ...others]) => {
     if (others.length === 0) return first!;
     const deliveries = others.map(({ time, where }) => `${where} at ${inMs(time)}`);
-    return { ...first!, says: `${first!.says}; so ${others.length > 1 ? "do" : "does"} ${formatList(deliveries)}` };
+    return {
+      ...first!,
+      description: `${first!.description}; so ${others.length > 1 ? "do" : "does"} ${formatList(deliveries)}`,
+    };
   });
 }
 
 /** Normalizes a line, so that lines that differ only in times and numbers compare equal. */
-const getPattern = ({ where, says }: TimelineLine): string => `${where} ${says.replaceAll(/\d+/g, "#")}`;
+const getPattern = ({ where, description }: TimelineLine): string => `${where} ${description.replaceAll(/\d+/g, "#")}`;
 
 /** Shows a repeating cycle of lines twice, followed by a count of the remaining repetitions. */
 export function collapseRepetitions(lines: readonly TimelineLine[]): readonly TimelineLine[] {
@@ -47,7 +51,7 @@ export function collapseRepetitions(lines: readonly TimelineLine[]): readonly Ti
     shortened.push(...lines.slice(index, index + length * shownRepetitions), {
       time: last.time,
       where: "…",
-      says: `repeats ${times - shownRepetitions} more times`,
+      description: `repeats ${times - shownRepetitions} more times`,
     });
     index = end;
   }

@@ -4,5 +4,5 @@ export interface TimelineLine {
   readonly time: number;
   /** Endpoint names such as "n1" or "n1, n3", or a label such as "fault:". */
   readonly where: string;
-  readonly says: string;
+  readonly description: string;
 }

@@ -17,13 +17,13 @@ function replay(system: string, plan: Partial<Plan> & Pick<Plan, "mutant" | "unt
 }
 
 function run(system: string, plan: Plan, seed: number): SystemRun {
-  const file = { format: "fieldbook counterexample 1", system, seed, plan, traceHash: "", code: "" } as const;
-  const counterexample = { ...file, property: "", kind: "", says: "" };
+  const file = { format: "fieldbook counterexample 2", system, seed, plan, traceHash: "", code: "" } as const;
+  const counterexample = { ...file, property: "", kind: "", message: "" };
   return replayCounterexample(findSystem(system), counterexample, "", { causes: true, record: true }).result;
 }
 
 const formatLines = (result: SystemRun): readonly string[] =>
-  formatTimelineLines(result).map(({ where, says }) => `${where} ${says}`);
+  formatTimelineLines(result).map(({ where, description }) => `${where} ${description}`);
 
 it("shows the error for a request whose duplicate later takes effect", () => {
   const result = replay("lease-with-fencing", {
@@ -95,7 +95,7 @@ it("labels the fields of a reply that has several", () => {
     },
     9,
   );
-  expect(result.says).toBe("Two transactions overlap and both wrote key 0: 0 from time 1 to 3, and 1 from 2 to 4.");
+  expect(result.message).toBe("Two transactions overlap and both wrote key 0: 0 from time 1 to 3, and 1 from 2 to 4.");
   expect(formatLines(result).filter((line) => line.startsWith("c1"))).toEqual([
     "c1 receives reply: read 3 and 0, write 0 to 0 and 2 → start 1, commit 3, values [0, 0]",
   ]);
@@ -104,7 +104,7 @@ it("labels the fields of a reply that has several", () => {
 /** Returns a mutant's scripted run. */
 function runScripted(id: string, mutant: string): SystemRun {
   const system = findSystem(id);
-  const scene = system.harm[mutant]!;
+  const scene = system.counterexamples[mutant]!;
   return system.run({ ...planScene(system, scene, mutant), pastSteps: true }, scene.seed ?? 1);
 }
 
@@ -115,7 +115,7 @@ function makeTimeline(id: string, mutant: string): Timeline {
 }
 
 const formatScriptedTimeline = (id: string, mutant: string): readonly string[] =>
-  makeTimeline(id, mutant).lines.map(({ where, says }) => `${where} ${says}`);
+  makeTimeline(id, mutant).lines.map(({ where, description }) => `${where} ${description}`);
 
 it("shows the events that led to the violation and omits gossip", () => {
   expect(formatScriptedTimeline("crdt-counters", "counts-copies")).toEqual([
@@ -144,12 +144,12 @@ it("names the responding node if the client contacted a different one", () => {
     findSystem("chain-replication"),
     runScripted("chain-replication", "silence-begins-with-a-call"),
   );
-  expect(lines.map(({ says }) => says)).toContain("receives reply from n3: write key 0: 2");
+  expect(lines.map(({ description }) => description)).toContain("receives reply from n3: write key 0: 2");
 });
 
 it("counts failed attempts and summarizes their outcomes", () => {
   const { lines } = tellStory(findSystem("raft"), runScripted("raft", "stale-leaders-are-awaited"));
-  expect(lines.at(-1)?.says).toBe(
+  expect(lines.at(-1)?.description).toBe(
     "24 more attempts failed: n1, n2, n4, and n5 receive the request but don't reply; no node replies",
   );
 });

@@ -80,7 +80,7 @@ export function formatTimelineLines(
 
 /** Returns the node's description of a message, if there is one. */
 const formatMessage = ({ fate }: HandledEvent, sent: ReadonlyMap<string, SentMessage>): string | undefined =>
-  fate < 0 ? undefined : sent.get(getMessageKey(readFateKey(fate)))?.says;
+  fate < 0 ? undefined : sent.get(getMessageKey(readFateKey(fate)))?.description;
 
 function describeEvent(event: HandledEvent, { run, requests }: TimelineContext): string {
   const { kind, label } = event;

@@ -16,7 +16,7 @@ export interface Timeline {
   /** The first protocol deviation and its time, unless that's the violation itself. */
   readonly step: string | undefined;
   /** The control: the correct system's result for the same plan. Undefined if the failing run isn't a mutant's. */
-  readonly control: { readonly verdict: SystemRun["verdict"]; readonly says: string } | undefined;
+  readonly control: { readonly verdict: SystemRun["verdict"]; readonly message: string } | undefined;
 }
 
 /**
@@ -24,7 +24,7 @@ export interface Timeline {
  *
  * @example
  * const { lines } = tellStory(system, shrink(system, failingRun).result);
- * for (const { time, where, says } of lines) console.log(time, where, says);
+ * for (const { time, where, description } of lines) console.log(time, where, description);
  *
  * @param isOver Stops the search for necessary messages. See `necessityOf`.
  * @param isShown Filters timeline lines. Default: show all.
@@ -43,7 +43,8 @@ export function tellStory(
   const parts = necessity.filter((part) => part.needed);
   const needed = describeRequirements(parts, sent, system.calmLatency);
   const { step, property } = result;
-  const deviation = step === undefined || step.property === property ? undefined : `at ${inMs(step.at)}: ${step.says}`;
+  const deviation =
+    step === undefined || step.property === property ? undefined : `at ${inMs(step.at)}: ${step.message}`;
   return {
     lines: formatTimelineLines(result, necessity, system.calmLatency, isShown, condense),
     necessity,
@@ -59,19 +60,20 @@ export function controlOf(system: System, { plan, seed }: SystemRun): Timeline["
   if (mutant === undefined) return undefined;
   const truncated = system.run(rest, seed);
   // The plan stops at the mutant's failure, which may be before the correct system finishes.
-  const { verdict, says } = truncated.verdict === "unknown" ? system.run(untilTheEnd(rest), seed) : truncated;
-  return { verdict, says };
+  const { verdict, message } = truncated.verdict === "unknown" ? system.run(untilTheEnd(rest), seed) : truncated;
+  return { verdict, message };
 }
 
 /** Returns the text that follows the control's verdict: just a period if the property holds. */
-export const afterVerdict = ({ verdict, says }: NonNullable<Timeline["control"]>): string =>
-  verdict === "holds" ? "." : `. ${says}`;
+export const afterVerdict = ({ verdict, message }: NonNullable<Timeline["control"]>): string =>
+  verdict === "holds" ? "." : `. ${message}`;
 
 /** The threshold for summarizing identical lost messages on a link, or delayed messages, in one sentence. */
 const summaryThreshold = 3;
 
 /** Whether removing this part simply makes the run pass. */
-const isPlain = ({ harm, correctFails }: Necessity): boolean => harm === undefined && correctFails === undefined;
+const isPlain = ({ otherFailure, correctFails }: Necessity): boolean =>
+  otherFailure === undefined && correctFails === undefined;
 
 const isDelayedMessage = (need: Necessity): boolean =>
   need.part.kind === "message" && need.part.arrives.length === 1 && isPlain(need);
@@ -94,7 +96,7 @@ function describeRequirements(
   for (const [index, need] of all.entries()) {
     const { part } = need;
     const isLost = part.kind === "message" && part.arrives.length === 0 && isPlain(need);
-    const description = isLost ? sent.get(getMessageKey(part))?.says : undefined;
+    const description = isLost ? sent.get(getMessageKey(part))?.description : undefined;
     const key = isLost && description !== undefined ? `${part.from} ${part.to} ${description}` : String(index);
     groups.set(key, [...(groups.get(key) ?? []), need]);
   }
@@ -104,7 +106,7 @@ function describeRequirements(
       return group.map((need) => describeRequirement(need, sent, faultFreeLatency));
     const times = messages.map((message) => sent.get(getMessageKey(message))!.at);
     const { from, to } = messages[0]!;
-    const subject = `${messages.length} messages “${sent.get(getMessageKey(messages[0]!))!.says}” from ${from} to ${to}`;
+    const subject = `${messages.length} messages “${sent.get(getMessageKey(messages[0]!))!.description}” from ${from} to ${to}`;
     const span = `from ${inMs(Math.min(...times))} to ${inMs(Math.max(...times))}`;
     return [`If any of the ${subject}, sent ${span}, is delivered, the failure goes away.`];
   });
@@ -128,16 +130,16 @@ function describeRequirement(
   const message =
     original === undefined
       ? `message ${k + 1} from ${from} to ${to}`
-      : `${from}'s “${original.says}” to ${to}, sent at ${inMs(original.at)},`;
+      : `${from}'s “${original.description}” to ${to}, sent at ${inMs(original.at)},`;
   const [first, ...copies] = arrives;
   if (first === undefined) return `If ${message} is delivered, ${end}`;
   if (copies.length > 0) return `If ${message} arrives only once, ${end}`;
   return `If ${message} takes ${inMs(faultFreeLatency)} instead of ${inMs(first)}, ${end}`;
 }
 
-function describeAlternative({ harm, correctFails }: Necessity): string {
+function describeAlternative({ otherFailure, correctFails }: Necessity): string {
   if (correctFails === true) return "the correct system fails too.";
-  return harm === undefined ? "the failure goes away." : `a different failure occurs: ${harm}`;
+  return otherFailure === undefined ? "the failure goes away." : `a different failure occurs: ${otherFailure}`;
 }
 
 /** Describes a clock error, such as "12.0 ms behind and 150 ppm too fast". */

@@ -14,7 +14,7 @@ export interface DeclarationProblem extends Position {
   /** A path such as "services.shop.steps[0].call.timeout", or empty for the whole file. */
   readonly path: string;
   /** One sentence on what was found and what was expected. */
-  readonly says: string;
+  readonly message: string;
   /** One sentence on how to fix it. */
   readonly hint: string;
 }
@@ -37,7 +37,7 @@ const formatProblems = (problems: readonly DeclarationProblem[]): string => {
 };
 
 /** Formats a problem as "shop.yaml:12:9: services.shop.instances: …", which editors turn into a link. */
-function formatProblem({ file, line, column, setAt, path, says, hint }: DeclarationProblem): string {
+function formatProblem({ file, line, column, setAt, path, message, hint }: DeclarationProblem): string {
   const location = setAt === undefined ? `${file}:${line}:${column}: ` : "In --set or --without: ";
-  return `${location}${path === "" ? "" : `${path}: `}${says} ${hint}`;
+  return `${location}${path === "" ? "" : `${path}: `}${message} ${hint}`;
 }

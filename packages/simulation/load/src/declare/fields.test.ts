@@ -11,11 +11,11 @@ incidents: [{ slow: shop, factor: 2, at: 1 s, for: 1 s, ${keys} }]`,
     "shop.yaml",
   );
 
-it("reads a key and its alias as the same graph", () => {
+it("reads a key and its former name as the same graph", () => {
   expect(JSON.stringify(read("description: a vacuum"))).toBe(JSON.stringify(read("says: a vacuum")));
 });
 
-it("suggests the alias, and rejects both names at once", () => {
+it("suggests the current key, and rejects both names at once", () => {
   expect(() => read("descripton: a")).toThrow("description");
   expect(() => read("description: a, says: b")).toThrow("Remove says.");
 });

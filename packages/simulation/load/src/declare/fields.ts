@@ -8,8 +8,8 @@ interface AnyField<Value> {
   readonly reader: Reader<Value>;
   /** One sentence for the manual. */
   readonly description: string;
-  /** The key that manuals and messages use, if it isn't the field's own name. Files can use either. */
-  readonly alias?: string;
+  /** The key that older files use for this field. */
+  readonly formerKey?: string;
 }
 
 export interface RequiredField<Value> extends AnyField<Value> {
@@ -62,12 +62,9 @@ export const withDefault = <Value>(
 
 export type AnyFields = Readonly<Record<string, Field<unknown>>>;
 
-const listKeys = (fields: AnyFields): readonly string[] =>
-  Object.entries(fields).map(([name, { alias }]) => alias ?? name);
-
 /** Returns the name of the field that a key in a file sets. */
 export const findFieldName = (fields: AnyFields, key: string): string | undefined =>
-  Object.hasOwn(fields, key) ? key : Object.keys(fields).find((name) => fields[name]!.alias === key);
+  Object.hasOwn(fields, key) ? key : Object.keys(fields).find((name) => fields[name]!.formerKey === key);
 
 /** Reads a map's keys, reporting any that are unknown, duplicated, or missing. */
 export function readFields(
@@ -79,7 +76,7 @@ export function readFields(
   context: ParseContext,
 ): Record<string, unknown> | undefined {
   const values: Record<string, unknown> = {};
-  const knownKeys = listKeys(fields);
+  const knownKeys = Object.keys(fields);
   // Don't also report a misspelled key as missing.
   const suggestedKeys = new Set<string>();
   let complete = true;
@@ -99,26 +96,25 @@ export function readFields(
       context.reject(
         keyAt,
         join(path, key),
-        `"${name}" is the older name for "${key}", and both are set.`,
-        `Remove ${name}.`,
+        `"${key}" is the older name for "${name}", and both are set.`,
+        `Remove ${key}.`,
       );
       complete = false;
     }
     const parsed = fields[name]!.reader.read(value, join(path, key), context);
-    context.recordPosition(join(path, key), keyAt);
+    context.recordPosition(join(path, name), keyAt);
     if (parsed === undefined) complete = false;
     else values[name] = parsed;
   }
   for (const [name, field] of Object.entries(fields)) {
-    const key = field.alias ?? name;
-    if (entries.some((entry) => entry.key === key || entry.key === name)) continue;
+    if (entries.some(({ key }) => key === name || key === field.formerKey)) continue;
     if (field.presence === "defaulted") values[name] = field.defaultValue;
-    if (field.presence !== "required" || suggestedKeys.has(key)) continue;
-    const hint = `Add ${key}: ${field.reader.expects}.`;
+    if (field.presence !== "required" || suggestedKeys.has(name)) continue;
+    const hint = `Add ${name}: ${field.reader.expects}.`;
     context.reject(
       node.at,
       path,
-      `${capitalize(subject)} is missing the key "${key}": ${uncapitalize(field.description)}`,
+      `${capitalize(subject)} is missing the key "${name}": ${uncapitalize(field.description)}`,
       hint,
     );
     complete = false;
@@ -160,7 +156,7 @@ export function object<Shape>({ name, fields, shorthand, check }: ObjectOptions<
       context.recordPosition(path, node.at);
       const entries = toEntries(node, shorthand);
       if (entries === undefined) {
-        const hint = `Add keys under it: ${listKeys(anyFields).join(", ")}.`;
+        const hint = `Add keys under it: ${Object.keys(anyFields).join(", ")}.`;
         return context.reject(node.at, path, `Expected ${name}, a map; got ${describeNode(node)}.`, hint);
       }
       const values = readFields(name, anyFields, node, entries, path, context);

@@ -11,7 +11,7 @@ import type { MapEntry, MapNode, ScalarNode, YamlNode } from "./yaml-tree.ts";
 /** One variant of a value. */
 interface Variant<Shape> {
   /** One sentence for the manual. */
-  readonly says: string;
+  readonly description: string;
   readonly fields: FieldsOf<Omit<Shape, "kind">>;
   /** The key whose value can follow the kind's name, as in `- slow: database`. */
   readonly main?: keyof Omit<Shape, "kind"> & string;
@@ -22,7 +22,7 @@ interface Variant<Shape> {
 }
 
 export interface AnyVariant {
-  readonly says: string;
+  readonly description: string;
   readonly fields: AnyFields;
   readonly main?: string;
   readonly shortForms?: readonly string[];

@@ -45,7 +45,7 @@ function describeReader({ name, fields, shorthand, variants }: DocumentedReader)
 
 function describeKinds(variants: Readonly<Record<string, AnyVariant>>): string {
   const rows = Object.entries(variants).map(
-    ([kind, { says, example }]) => `| \`${kind}\` | ${escape(says)} | \`${escape(example)}\` |`,
+    ([kind, { description, example }]) => `| \`${kind}\` | ${escape(description)} | \`${escape(example)}\` |`,
   );
   return ["| Kind | Description | Example |", "| --- | --- | --- |", ...rows].join("\n");
 }
@@ -72,7 +72,7 @@ function describeKeys(variants: Readonly<Record<string, AnyVariant>>): string {
   ].join("\n");
 }
 
-const formatKeyCell = (name: string, { presence, alias: key = name }: Field<unknown>): string =>
+const formatKeyCell = (key: string, { presence }: Field<unknown>): string =>
   presence === "required" ? `**\`${key}\`**` : `\`${key}\``;
 
 const formatRow = (cells: string, field: Field<unknown>): string =>

@@ -1,7 +1,7 @@
 /** A parsed value, or an error with a suggested fix. */
-export type ParseResult<Value> = { readonly value: Value } | { readonly says: string; readonly hint: string };
+export type ParseResult<Value> = { readonly value: Value } | { readonly message: string; readonly hint: string };
 
-export const invalid = (message: string, hint: string): ParseResult<never> => ({ says: message, hint });
+export const invalid = (message: string, hint: string): ParseResult<never> => ({ message, hint });
 
 export const numeral = /^[+-]?\d+(?:\.\d+)?$/;
 

@@ -42,11 +42,11 @@ export class ParseContext {
       (problem) =>
         problem.line === line &&
         problem.column === column &&
-        problem.says === message &&
+        problem.message === message &&
         // Values from TypeScript have no line, so compare their paths instead.
         (line > 0 || problem.path === path),
     );
-    if (!isDuplicate) this.problems.push({ file: this.#file, ...at, path, says: message, hint });
+    if (!isDuplicate) this.problems.push({ file: this.#file, ...at, path, message, hint });
     return undefined;
   }
 

@@ -33,7 +33,7 @@ function scalar<Value>({ expects, valueType, interpret, limit }: ScalarOptions<V
       const parsed = parseScalar(node);
       const result = "value" in parsed && limit !== undefined ? limit(parsed.value, node.text) : parsed;
       if ("value" in result) return result.value;
-      return context.reject(node.at, path, result.says, result.hint);
+      return context.reject(node.at, path, result.message, result.hint);
     },
   };
 }

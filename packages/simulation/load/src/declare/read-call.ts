@@ -29,25 +29,25 @@ export const backoff = kinds<Backoff>({
   },
   variants: {
     "full-jitter": {
-      says: "Random, between zero and the exponential delay: spreads retries out.",
+      description: "Random, between zero and the exponential delay: spreads retries out.",
       fields: { base, cap },
       shortForms: ["full-jitter <base> to <cap>"],
       example: "full-jitter 50 ms to 2 s",
     },
     "decorrelated-jitter": {
-      says: "Random, between the base and three times the previous delay.",
+      description: "Random, between the base and three times the previous delay.",
       fields: { base, cap },
       shortForms: ["decorrelated-jitter <base> to <cap>"],
       example: "decorrelated-jitter 50 ms to 2 s",
     },
     exponential: {
-      says: "Doubles each time, without jitter: retries stay synchronized.",
+      description: "Doubles each time, without jitter: retries stay synchronized.",
       fields: { base, cap },
       shortForms: ["exponential <base> to <cap>"],
       example: "exponential 50 ms to 2 s",
     },
     fixed: {
-      says: "Always the same delay.",
+      description: "Always the same delay.",
       fields: { delay: required(duration(), "The delay.") },
       main: "delay",
       shortForms: ["fixed <delay>"],
@@ -118,32 +118,32 @@ export const balance = kinds<Balance>({
   name: "a load balancing policy",
   variants: {
     "round-robin": {
-      says: "Cycles through the instances. Callers start at different instances.",
+      description: "Cycles through the instances. Callers start at different instances.",
       fields: {},
       example: "round-robin",
     },
-    random: { says: "A random instance.", fields: {}, example: "random" },
+    random: { description: "A random instance.", fields: {}, example: "random" },
     "least-requests": {
-      says: "The instance with the fewest requests in progress (least connections).",
+      description: "The instance with the fewest requests in progress (least connections).",
       fields: {},
       example: "least-requests",
     },
     choices: {
-      says: "The least loaded of a few random instances.",
+      description: "The least loaded of a few random instances.",
       fields: { choices: required(count(1, 1_000), "Number of random instances to compare; 2 is common.") },
       main: "choices",
       shortForms: ["choices <choices>"],
       example: "choices 2",
     },
     "consistent-hash": {
-      says: "By key, so that most keys stay on their instance when instances are added or removed.",
+      description: "By key, so that most keys stay on their instance when instances are added or removed.",
       fields: { virtualNodes: withDefault(count(1, 10_000), "Points per instance on the hash ring.", 100, "100") },
       main: "virtualNodes",
       shortForms: ["consistent-hash <virtualNodes>"],
       example: "consistent-hash 100",
     },
     "shuffle-sharding": {
-      says: "Each tenant is assigned a few random instances.",
+      description: "Each tenant is assigned a few random instances.",
       fields: { shard: required(count(1, 10_000), "Number of instances per tenant.") },
       main: "shard",
       shortForms: ["shuffle-sharding <shard>"],

@@ -20,21 +20,21 @@ export const distribution = kinds<DurationDistribution>({
   },
   variants: {
     exponential: {
-      says: "Many short times and a few long ones; the usual assumption in queueing theory.",
+      description: "Many short times and a few long ones; the usual assumption in queueing theory.",
       fields: { mean: required(duration(1), "The mean.") },
       main: "mean",
       shortForms: ["exponential mean <mean>", "exponential <mean>"],
       example: "exponential 20 ms",
     },
     constant: {
-      says: "Always the same.",
+      description: "Always the same.",
       fields: { value: required(duration(), "The time.") },
       main: "value",
       shortForms: ["constant <value>"],
       example: "constant 5 ms",
     },
     uniform: {
-      says: "All times between two bounds are equally likely.",
+      description: "All times between two bounds are equally likely.",
       fields: {
         min: required(duration(), "The shortest time."),
         max: required(duration(), "The longest time; at least min."),
@@ -43,7 +43,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "uniform 5 ms to 10 ms",
     },
     "log-normal": {
-      says: "Defined by its median and p99, the way latency is usually reported.",
+      description: "Defined by its median and p99, the way latency is usually reported.",
       fields: {
         median: required(duration(1), "The median."),
         p99: required(duration(1), "The 99th percentile; at least the median."),
@@ -52,7 +52,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "log-normal median 12 ms p99 90 ms",
     },
     pareto: {
-      says: "A heavy tail: the probability of exceeding x is (min / x)^shape.",
+      description: "A heavy tail: the probability of exceeding x is (min / x)^shape.",
       fields: {
         min: required(duration(1), "The shortest time."),
         shape: required(
@@ -65,7 +65,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "pareto min 5 ms shape 1.5",
     },
     weibull: {
-      says: "Models time to failure. A shape below 1 means parts fail early, and above 1 means they wear out.",
+      description: "Models time to failure. A shape below 1 means parts fail early, and above 1 means they wear out.",
       fields: {
         scale: required(duration(1), "63% of all times are below this."),
         shape: required(number(0.1, 100), "1 is the exponential distribution."),
@@ -74,7 +74,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "weibull scale 30 d shape 0.7",
     },
     erlang: {
-      says: "The sum of equal exponential stages: less variable than the exponential.",
+      description: "The sum of equal exponential stages: less variable than the exponential.",
       fields: {
         mean: required(duration(1), "The mean of the sum."),
         stages: required(count(1, 1_000), "1 is the exponential distribution; more stages mean less variation."),
@@ -83,7 +83,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "erlang 20 ms stages 4",
     },
     hyperexponential: {
-      says: "A mix of exponentials, such as fast hits and slow misses.",
+      description: "A mix of exponentials, such as fast hits and slow misses.",
       fields: {
         shares: required(listOf(fraction(), 2), "Each component's probability. They must add up to 100%."),
         means: required(listOf(duration(1), 2), "Each component's mean, in the same order."),
@@ -92,7 +92,7 @@ export const distribution = kinds<DurationDistribution>({
       example: "hyperexponential 90%, 10% of 5 ms, 100 ms",
     },
     empirical: {
-      says: "Measured times, all equally likely.",
+      description: "Measured times, all equally likely.",
       fields: { values: required(listOf(duration()), "The times.") },
       main: "values",
       shortForms: ["empirical <values>"],

@@ -45,7 +45,10 @@ export const credential = object<Credential>({
 const commonFields = {
   at: required(duration(), "When it starts."),
   until: required(duration(), "When it ends; `for` with a duration can be used instead."),
-  says: { ...optional(text(200), "Its label in the event list.", "generated from its kind"), alias: "description" },
+  description: {
+    ...optional(text(200), "Its label in the event list.", "generated from its kind"),
+    formerKey: "says",
+  },
 } as const;
 
 const serviceField = required(referenceTo("service"), "The service.");
@@ -58,7 +61,7 @@ export const incidentKinds = kinds<Incident>({
   name: "an incident",
   variants: {
     slow: {
-      says: "Processing takes longer.",
+      description: "Processing takes longer.",
       fields: {
         ...commonFields,
         service: serviceField,
@@ -70,7 +73,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ slow: database, factor: 5, at: 2 min, for: 30 s }",
     },
     speed: {
-      says: "All instances work faster or slower, including on requests in progress.",
+      description: "All instances work faster or slower, including on requests in progress.",
       fields: {
         ...commonFields,
         service: serviceField,
@@ -80,19 +83,19 @@ export const incidentKinds = kinds<Incident>({
       example: "{ speed: database, factor: 0, at: 2 min, for: 5 s }",
     },
     down: {
-      says: "Instances go down and lose their requests in progress.",
+      description: "Instances go down and lose their requests in progress.",
       fields: { ...commonFields, service: serviceField, ...instanceFields },
       main: "service",
       example: "{ down: database, at: 2 min, for: 30 s }",
     },
     "zone-down": {
-      says: "All instances in a zone go down.",
+      description: "All instances in a zone go down.",
       fields: { ...commonFields, zone: required(referenceTo("zone"), "The zone.") },
       main: "zone",
       example: "{ zone-down: eu-a, at: 2 min, for: 5 min }",
     },
     errors: {
-      says: "A percentage of requests fail.",
+      description: "A percentage of requests fail.",
       fields: {
         ...commonFields,
         service: serviceField,
@@ -104,7 +107,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ errors: database, share: 20%, at: 2 min, for: 30 s }",
     },
     traffic: {
-      says: "A source sends more or fewer requests.",
+      description: "A source sends more or fewer requests.",
       fields: {
         ...commonFields,
         source: required(referenceTo("source"), "The source."),
@@ -115,7 +118,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ traffic: shoppers, factor: 3, at: 2 min, for: 30 s }",
     },
     partition: {
-      says: "Calls between two services or zones are lost, in both directions.",
+      description: "Calls between two services or zones are lost, in both directions.",
       fields: {
         ...commonFields,
         between: required(pairOf(referenceTo("service", "zone", "source")), "The two sides."),
@@ -124,25 +127,25 @@ export const incidentKinds = kinds<Incident>({
       example: "{ partition: [shop, database], at: 2 min, for: 30 s }",
     },
     latency: {
-      says: "Messages to and from a service take longer.",
+      description: "Messages to and from a service take longer.",
       fields: { ...commonFields, service: serviceField, added: required(distribution, "Added latency, one way.") },
       main: "service",
       example: "{ latency: database, added: 50 ms, at: 2 min, for: 30 s }",
     },
     "cache-flush": {
-      says: "The caches in front of a service are flushed.",
+      description: "The caches in front of a service are flushed.",
       fields: { ...commonFields, service: serviceField },
       main: "service",
       example: "{ cache-flush: database, at: 2 min }",
     },
     "no-retries": {
-      says: "Callers of a service don't retry.",
+      description: "Callers of a service don't retry.",
       fields: { ...commonFields, service: serviceField },
       main: "service",
       example: "{ no-retries: database, at: 2 min, for: 5 min }",
     },
     "add-instances": {
-      says: "A service has more instances than declared.",
+      description: "A service has more instances than declared.",
       fields: {
         ...commonFields,
         service: serviceField,
@@ -152,7 +155,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ add-instances: shop, instances: 3, at: 2 min, for: 10 min }",
     },
     "queue-bound": {
-      says: "Each instance's queue has a different limit.",
+      description: "Each instance's queue has a different limit.",
       fields: {
         ...commonFields,
         service: serviceField,
@@ -162,7 +165,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ queue-bound: shop, bound: 20, at: 2 min, for: 10 min }",
     },
     "turn-away": {
-      says: "A source's requests are shed before they're sent, and count as failed.",
+      description: "A source's requests are shed before they're sent, and count as failed.",
       fields: {
         ...commonFields,
         source: required(referenceTo("source"), "The source."),
@@ -173,7 +176,8 @@ export const incidentKinds = kinds<Incident>({
       example: "{ turn-away: shoppers, share: 75%, at: 2 min, for: 5 min }",
     },
     "set-field": {
-      says: "Clients get another value for a field, as in a client rollout. They get the old one back when it ends.",
+      description:
+        "Clients get another value for a field, as in a client rollout. They get the old one back when it ends.",
       fields: {
         ...commonFields,
         source: required(referenceTo("source"), "The source."),
@@ -186,7 +190,7 @@ export const incidentKinds = kinds<Incident>({
       example: "{ set-field: app, value: v2, source: shoppers, share: 10%, at: 2 min, for: 1 h }",
     },
     "issuer-down": {
-      says: "A credential can't be renewed.",
+      description: "A credential can't be renewed.",
       fields: { ...commonFields, credential: required(referenceTo("credential"), "The credential.") },
       main: "credential",
       example: "{ issuer-down: token, at: 2 min, for: 10 min }",

@@ -36,7 +36,7 @@ function listProblems(text: string): string[] {
   } catch (error) {
     expect(error).toBeInstanceOf(DeclarationError);
     return (error as DeclarationError).problems.map(
-      ({ line, column, path, says: message, hint }) => `${line}:${column} ${path}: ${message} ${hint}`,
+      ({ line, column, path, message, hint }) => `${line}:${column} ${path}: ${message} ${hint}`,
     );
   }
 }

@@ -23,11 +23,13 @@ import { parseYaml } from "./yaml-tree.ts";
 export function readServiceGraph(text: string, fileName: string, edits: readonly DeclarationEdit[] = []): ServiceGraph {
   const parsed = parseYaml(text);
   if (!("tree" in parsed)) {
-    throw new DeclarationError(parsed.map(({ at, says, hint }) => ({ file: fileName, ...at, path: "", says, hint })));
+    throw new DeclarationError(
+      parsed.map(({ at, message, hint }) => ({ file: fileName, ...at, path: "", message, hint })),
+    );
   }
   const tree = edits.reduce(applyEdit, parsed.tree);
   const context = new ParseContext(fileName, collectDeclaredNames(tree));
-  for (const { at, says, hint } of parsed.diagnostics) context.reject(at, "", says, hint);
+  for (const { at, message, hint } of parsed.diagnostics) context.reject(at, "", message, hint);
   const read = readGraphTree(tree, context);
   if (read === undefined) throw new DeclarationError(context.sortedProblems());
   return read;

@@ -12,12 +12,12 @@ import type { ParseContext } from "./parse-context.ts";
 export const queueOrder = kinds<QueueOrder>({
   name: "a queue discipline",
   variants: {
-    fifo: { says: "First in, first out.", fields: {}, example: "fifo" },
-    lifo: { says: "Last in, first out.", fields: {}, example: "lifo" },
-    priority: { says: "By request priority, then FIFO.", fields: {}, example: "priority" },
-    fair: { says: "Round robin between tenants.", fields: {}, example: "fair" },
+    fifo: { description: "First in, first out.", fields: {}, example: "fifo" },
+    lifo: { description: "Last in, first out.", fields: {}, example: "lifo" },
+    priority: { description: "By request priority, then FIFO.", fields: {}, example: "priority" },
+    fair: { description: "Round robin between tenants.", fields: {}, example: "fair" },
     codel: {
-      says: "FIFO, but drops requests while the wait stays above a target (Nichols and Jacobson 2012).",
+      description: "FIFO, but drops requests while the wait stays above a target (Nichols and Jacobson 2012).",
       fields: {
         target: withDefault(duration(1), "The acceptable wait.", 5_000, "5 ms"),
         interval: withDefault(duration(1), "How long the wait may exceed the target.", 100_000, "100 ms"),
@@ -67,25 +67,25 @@ export const step = kinds<Step>({
   check: checkStep,
   variants: {
     work: {
-      says: "Does local work.",
+      description: "Does local work.",
       fields: { time: required(distribution, "How long the work takes."), when },
       main: "time",
       example: "{ work: exponential 20 ms }",
     },
     call: {
-      says: "Calls a service and waits for the response.",
+      description: "Calls a service and waits for the response.",
       fields: { call: required(call, "A service name or a call."), when },
       main: "call",
       example: "{ call: database }",
     },
     parallel: {
-      says: "Calls several services at once.",
+      description: "Calls several services at once.",
       fields: { calls: required(listOf(call), "A list of service names or calls."), needed, when },
       main: "calls",
       example: "{ parallel: [stock, prices] }",
     },
     "one-of": {
-      says: "Makes exactly one of several calls, as a proxy does. A retried request makes the same one.",
+      description: "Makes exactly one of several calls, as a proxy does. A retried request makes the same one.",
       fields: {
         calls: required(
           listOf(call),
@@ -98,7 +98,7 @@ export const step = kinds<Step>({
       example: "{ one-of: [stock, prices] }",
     },
     "fan-out": {
-      says: "Makes the same call many times in parallel, such as to the shards of an index.",
+      description: "Makes the same call many times in parallel, such as to the shards of an index.",
       fields: {
         call: required(call, "A service name or a call."),
         count: required(count(1, 1_000_000), "Number of calls."),
@@ -115,19 +115,19 @@ export const shedding = kinds<Shedding>({
   name: "a load shedding policy",
   variants: {
     "queue-length": {
-      says: "Rejects requests while the queue is long.",
+      description: "Rejects requests while the queue is long.",
       fields: { above: required(count(0, 100_000_000), "Queue length above which requests are rejected.") },
       main: "above",
       shortForms: ["queue-length above <above>"],
       example: "queue-length above 50",
     },
     deadline: {
-      says: "Rejects requests that couldn't finish before their deadline.",
+      description: "Rejects requests that couldn't finish before their deadline.",
       fields: {},
       example: "deadline",
     },
     priority: {
-      says: "Rejects the least important requests first.",
+      description: "Rejects the least important requests first.",
       fields: {
         thresholds: required(
           listOf(fraction()),

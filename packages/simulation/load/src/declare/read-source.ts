@@ -25,21 +25,21 @@ export const arrivals = kinds<Arrivals>({
   },
   variants: {
     poisson: {
-      says: "Many independent clients: random arrivals at a constant rate.",
+      description: "Many independent clients: random arrivals at a constant rate.",
       fields: { rate: required(rate(), "The mean rate.") },
       main: "rate",
       shortForms: ["poisson <rate>"],
       example: "poisson 40/s",
     },
     constant: {
-      says: "At regular intervals.",
+      description: "At regular intervals.",
       fields: { rate: required(rate(), "The rate.") },
       main: "rate",
       shortForms: ["constant <rate>"],
       example: "constant 40/s",
     },
     bursts: {
-      says: "Poisson, with a different rate at the start of each period.",
+      description: "Poisson, with a different rate at the start of each period.",
       fields: {
         rate: required(rate(true), "The rate between bursts."),
         burstRate: required(rate(), "The rate during a burst."),
@@ -50,7 +50,7 @@ export const arrivals = kinds<Arrivals>({
       example: "bursts 40/s and 200/s for 10 s every 2 min",
     },
     daily: {
-      says: "Poisson, with a rate that rises and falls like a cosine.",
+      description: "Poisson, with a rate that rises and falls like a cosine.",
       fields: {
         mean: required(rate(), "The mean rate over a period."),
         swing: required(fraction(), "How far the rate goes above and below the mean."),
@@ -61,7 +61,7 @@ export const arrivals = kinds<Arrivals>({
       example: "daily 40/s swing 60%",
     },
     closed: {
-      says: "A fixed number of users, who each wait for a response, think, and send the next request.",
+      description: "A fixed number of users, who each wait for a response, think, and send the next request.",
       fields: {
         users: required(count(1), "Number of users."),
         think: required(distribution, "Time from a response to the next request."),
@@ -70,7 +70,7 @@ export const arrivals = kinds<Arrivals>({
       example: "closed 50 users thinking exponential 1 s",
     },
     job: {
-      says: "Background work, such as moving data: a fixed number of requests.",
+      description: "Background work, such as moving data: a fixed number of requests.",
       fields: {
         requests: required(count(1, 100_000_000), "Number of requests."),
         together: required(count(1), "Maximum number of requests in progress."),
@@ -81,7 +81,7 @@ export const arrivals = kinds<Arrivals>({
       example: "job of 6000 requests with 2 at a time from 1 min",
     },
     trace: {
-      says: "At given times, such as those from a log.",
+      description: "At given times, such as those from a log.",
       fields: { times: required(listOf(duration(), 0), "From the start of the run, ascending.") },
       main: "times",
       example: "{ trace: [0 s, 1.2 s, 1.3 s] }",

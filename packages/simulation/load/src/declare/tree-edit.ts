@@ -26,7 +26,7 @@ export function applyEdit(tree: YamlNode, edit: DeclarationEdit): YamlNode {
   const value = parseYaml(edit.value);
   if (!("tree" in value)) {
     const problem = value[0]!;
-    throw new EditError(`The value of ${edit.path} isn't valid YAML: ${problem.says} ${problem.hint}`);
+    throw new EditError(`The value of ${edit.path} isn't valid YAML: ${problem.message} ${problem.hint}`);
   }
   return editNode(tree, steps, 0, edit, markAsEdited(value.tree, edit.path));
 }

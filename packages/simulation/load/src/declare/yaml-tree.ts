@@ -39,7 +39,7 @@ export type YamlNode = ScalarNode | EmptyNode | ListNode | MapNode;
 /** A YAML syntax error. */
 export interface YamlProblem {
   readonly at: Position;
-  readonly says: string;
+  readonly message: string;
   readonly hint: string;
 }
 
@@ -61,8 +61,8 @@ export interface ParsedYaml {
 export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   const start: Position = { line: 1, column: 1 };
   if (text.length > limits.characters) {
-    const says = `The file has ${text.length} characters; the limit is ${limits.characters}.`;
-    return [{ at: start, says, hint: "Check that it's a service graph and not a data file." }];
+    const message = `The file has ${text.length} characters; the limit is ${limits.characters}.`;
+    return [{ at: start, message, hint: "Check that it's a service graph and not a data file." }];
   }
   const lines = new LineCounter();
   const options = { lineCounter: lines, prettyErrors: false, uniqueKeys: false, schema: "failsafe" } as const;
@@ -72,7 +72,7 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   } catch (error) {
     // The parser is recursive, so deeply nested brackets overflow the stack.
     if (!(error instanceof RangeError)) throw error;
-    return [{ at: start, says: "The file is nested too deeply.", hint: "Use fewer levels." }];
+    return [{ at: start, message: "The file is nested too deeply.", hint: "Use fewer levels." }];
   }
   const toPosition = (offset: number): Position => {
     const { line, col } = lines.linePos(offset);
@@ -100,9 +100,9 @@ const syntaxErrors: Readonly<Record<string, readonly [says: string, hint: string
 
 function explainSyntax(code: string, message: string, at: Position): YamlProblem {
   const entry = syntaxErrors[code];
-  if (entry !== undefined) return { at, says: entry[0], hint: entry[1] };
+  if (entry !== undefined) return { at, message: entry[0], hint: entry[1] };
   const reason = message.replace(/[.:]?\s*$/, "");
-  return { at, says: `Invalid YAML: ${reason}.`, hint: "Fix the line, or quote the text." };
+  return { at, message: `Invalid YAML: ${reason}.`, hint: "Fix the line, or quote the text." };
 }
 
 class TreeBuilder {
@@ -127,9 +127,9 @@ class TreeBuilder {
     return this.#position(node?.range?.[0] ?? fallback);
   }
 
-  #reject(at: Position, says: string, hint: string): EmptyNode {
+  #reject(at: Position, message: string, hint: string): EmptyNode {
     // An anchor with millions of copies would repeat the same error millions of times.
-    if (!this.problems.some((problem) => problem.says === says)) this.problems.push({ at, says, hint });
+    if (!this.problems.some((problem) => problem.message === message)) this.problems.push({ at, message, hint });
     return { kind: "nothing", at };
   }
 
@@ -178,8 +178,8 @@ class TreeBuilder {
       }
       const first = entries.get(entry.key);
       if (first !== undefined) {
-        const says = `The key ${entry.key} is used twice; it's already on line ${first.keyAt.line}.`;
-        this.diagnostics.push({ at: entry.keyAt, says, hint: "Remove one of them." });
+        const message = `The key ${entry.key} is used twice; it's already on line ${first.keyAt.line}.`;
+        this.diagnostics.push({ at: entry.keyAt, message, hint: "Remove one of them." });
       }
       entries.set(entry.key, first ?? entry);
     }

@@ -6,7 +6,7 @@ import type { ReconnectPolicy } from "./reconnect-policy.ts";
 export interface FleetProblem {
   /** A path such as "faults[0].to". */
   readonly place: string;
-  readonly says: string;
+  readonly message: string;
 }
 
 /** An invalid fleet model. The message lists each problem on its own line. */
@@ -14,7 +14,7 @@ export class FleetModelError extends UserError {
   override readonly name = "FleetModelError";
   readonly problems: readonly FleetProblem[];
   constructor(problems: readonly FleetProblem[]) {
-    super(problems.map(({ place: path, says: message }) => `${path}: ${message}`).join("\n"));
+    super(problems.map(({ place: path, message }) => `${path}: ${message}`).join("\n"));
     this.problems = problems;
   }
 }
@@ -147,7 +147,7 @@ class Checks {
   readonly #problems: FleetProblem[] = [];
 
   add(path: string, message: string): void {
-    this.#problems.push({ place: path, says: message });
+    this.#problems.push({ place: path, message });
   }
 
   integer(path: string, value: number, min: number, max: number): void {

@@ -33,7 +33,7 @@ function checkDeviceConservation(devices: Devices): FleetInvariant {
   }
   const sum = devices.inState.reduce((total, count) => total + count, 0);
   return {
-    says: "The six state counts add up to the fleet size, and each cell's ready count is correct.",
+    description: "The six state counts add up to the fleet size, and each cell's ready count is correct.",
     holds:
       sum === devices.count &&
       stateCounts.every((count, state) => count === devices.inState[state]) &&
@@ -46,7 +46,7 @@ function checkAttemptConservation(devices: Devices, { totals }: Connections): Fl
   const inProgress = devices.inState[deviceState.connecting]!;
   const { attempts, connected, refused, timedOut, cutOff } = totals;
   return {
-    says: "Attempts = connected + rejected + timed out + interrupted + in progress.",
+    description: "Attempts = connected + rejected + timed out + interrupted + in progress.",
     holds: attempts === connected + refused + timedOut + cutOff + inProgress,
     figures: [attempts, connected, refused, timedOut, cutOff, inProgress].join(", "),
   };
@@ -66,7 +66,7 @@ function checkFrontDoorConservation({ totals, frontDoors }: Connections): FleetI
     queued += frontDoor.waiting + (frontDoor.busy ? 1 : 0);
   }
   return {
-    says:
+    description:
       "Attempts = rejected + lost + accepted; accepted = served + dropped + flushed by an outage + queued; " +
       "served = connected + wasted.",
     holds:
@@ -91,7 +91,7 @@ function checkWorkConservation(now: Microseconds, rate: number, { frontDoors }: 
     served += frontDoor.served;
   }
   return {
-    says: "A front door serves at its full rate whenever its queue isn't empty.",
+    description: "A front door serves at its full rate whenever its queue isn't empty.",
     holds,
     figures: `${work.toFixed(1)} connections' worth of busy time, ${served} served`,
   };
@@ -101,7 +101,7 @@ function checkMessageConservation(telemetry: Telemetry): FleetInvariant {
   const { sent, taken, lost } = telemetry.totals;
   const { backlog } = telemetry;
   return {
-    says: "Messages sent = ingested + lost + buffered.",
+    description: "Messages sent = ingested + lost + buffered.",
     holds: Math.abs(sent - taken - lost - backlog) <= 1e-6 * Math.max(1, sent),
     figures: [sent, taken, lost, backlog].map((count) => count.toFixed(1)).join(", "),
   };

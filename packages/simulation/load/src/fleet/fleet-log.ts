@@ -5,7 +5,7 @@ export interface FleetNote {
   readonly at: Microseconds;
   readonly kind: "fault-begins" | "fault-ends" | "noticed" | "wave-begins" | "rollout-halted" | "rollout-done";
   /** A description, such as "outage of region 2". */
-  readonly says: string;
+  readonly description: string;
 }
 
 export class FleetLog {
@@ -16,7 +16,7 @@ export class FleetLog {
     this.#now = now;
   }
 
-  add(kind: FleetNote["kind"], says: string): void {
-    this.notes.push({ at: this.#now(), kind, says });
+  add(kind: FleetNote["kind"], description: string): void {
+    this.notes.push({ at: this.#now(), kind, description });
   }
 }

@@ -9,7 +9,7 @@ import type { SampledMessage } from "./telemetry.ts";
 
 /** An invariant that's checked at the end of every run. */
 export interface FleetInvariant {
-  readonly says: string;
+  readonly description: string;
   readonly holds: boolean;
   /** The values that were compared, formatted for display. */
   readonly figures: string;

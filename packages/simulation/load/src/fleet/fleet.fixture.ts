@@ -27,4 +27,4 @@ export const longOutage: FleetModel = {
 };
 
 export const listBrokenInvariants = (run: FleetRun): string[] =>
-  run.invariants.filter(({ holds }) => !holds).map(({ says, figures }) => `${says} ${figures}`);
+  run.invariants.filter(({ holds }) => !holds).map(({ description, figures }) => `${description} ${figures}`);

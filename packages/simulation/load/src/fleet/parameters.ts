@@ -51,7 +51,7 @@ export type FleetSourceId = keyof typeof fleetSources;
 
 /** A published value that the model can use. */
 export interface FleetParameter {
-  readonly says: string;
+  readonly description: string;
   readonly value: number;
   readonly unit: string;
   readonly source: FleetSourceId;
@@ -60,67 +60,67 @@ export interface FleetParameter {
 /** Values from real systems for the book's models. Unsourced assumptions aren't listed here. */
 export const fleetParameters = {
   retryMinimumWait: {
-    says: "Default minimum delay before a session's first retry (m).",
+    description: "Default minimum delay before a session's first retry (m).",
     value: 5,
     unit: "s",
     source: "tr-369",
   },
   retryMultiplier: {
-    says: "Default growth of the delay from one retry to the next (k), in thousandths.",
+    description: "Default growth of the delay from one retry to the next (k), in thousandths.",
     value: 2_000,
     unit: "1/1000",
     source: "tr-369",
   },
   retryFixedFrom: {
-    says: "The retry after which the delay range stops growing.",
+    description: "The retry after which the delay range stops growing.",
     value: 10,
     unit: "retries",
     source: "tr-369",
   },
   leastStatisticsInterval: {
-    says: "Shortest interval at which a device may report statistics or health.",
+    description: "Shortest interval at which a device may report statistics or health.",
     value: 60,
     unit: "s",
     source: "ucentral-schema",
   },
   sessionTimeout: {
-    says: "Default timeout for an idle session.",
+    description: "Default timeout for an idle session.",
     value: 600,
     unit: "s",
     source: "ucentral-gateway",
   },
   mostDevicesPerGateway: {
-    says: "Devices per gateway: at most 50 reactors with 2,000 each.",
+    description: "Devices per gateway: at most 50 reactors with 2,000 each.",
     value: 100_000,
     unit: "devices",
     source: "ucentral-gateway",
   },
   mostAcceptBacklog: {
-    says: "The maximum accept backlog, which is otherwise one connection per 100 devices.",
+    description: "The maximum accept backlog, which is otherwise one connection per 100 devices.",
     value: 500,
     unit: "connections",
     source: "ucentral-gateway",
   },
   accountConnectsPerSecond: {
-    says: "Default limit on connections per second per account.",
+    description: "Default limit on connections per second per account.",
     value: 300,
     unit: "connections/s",
     source: "aws-iot-2017",
   },
   connectionsPerNode: {
-    says: "Connections per broker node in a test of 100 million on 23 nodes.",
+    description: "Connections per broker node in a test of 100 million on 23 nodes.",
     value: 4_350_000,
     unit: "connections",
     source: "emqx-2022",
   },
   badContentMinutes: {
-    says: "Time from the release of a bad content update, which wasn't staged, to its withdrawal.",
+    description: "Time from the release of a bad content update, which wasn't staged, to its withdrawal.",
     value: 78,
     unit: "min",
     source: "crowdstrike-2024",
   },
   badContentDevices: {
-    says: "Devices that the bad content update took down.",
+    description: "Devices that the bad content update took down.",
     value: 8_500_000,
     unit: "devices",
     source: "crowdstrike-2024",

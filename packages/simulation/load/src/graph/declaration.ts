@@ -331,7 +331,7 @@ interface InstanceSelector {
 }
 
 /** A fault from `at` until `until`. The kinds mirror the protocol simulator's faults where that makes sense. */
-export type Incident = { readonly at: Microseconds; readonly until: Microseconds; readonly says?: string } & (
+export type Incident = { readonly at: Microseconds; readonly until: Microseconds; readonly description?: string } & (
   | ({ readonly kind: "traffic"; readonly source: string; readonly factor: number } & Conditional)
   /** Work takes `factor` times as long. */
   | ({ readonly kind: "slow"; readonly service: string; readonly factor: number } & InstanceSelector & Conditional)

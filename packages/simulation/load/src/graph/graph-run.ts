@@ -190,7 +190,7 @@ export interface GraphEvent {
   readonly kind: "incident" | "recovery" | "failure" | "repair" | "scaling" | "rollout" | "breaker" | "credential";
   /** The name of a service, zone, source, or credential. */
   readonly about: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** One span of a sampled request. The root has no parent. IDs start at 1 in each run. */

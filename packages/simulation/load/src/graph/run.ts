@@ -130,7 +130,7 @@ export class Run {
     return new GraphError([
       {
         path: `services.${busiest.name}.queue.bound`,
-        says: `After ${at} s, ${limit} requests are in progress, and ${busiest.use.waiting} of them are queued at ${busiest.name}.`,
+        message: `After ${at} s, ${limit} requests are in progress, and ${busiest.use.waiting} of them are queued at ${busiest.name}.`,
         hint: "Limit its queue, lower the load, or shorten `duration`.",
       },
     ]);

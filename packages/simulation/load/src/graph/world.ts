@@ -110,7 +110,7 @@ export class World {
     return this.#hash.digest();
   }
 
-  logEvent(kind: GraphEvent["kind"], about: string, says: string): void {
-    this.events.push({ at: this.now, kind, about, says });
+  logEvent(kind: GraphEvent["kind"], about: string, description: string): void {
+    this.events.push({ at: this.now, kind, about, description });
   }
 }

@@ -34,7 +34,7 @@ services:
   db: { instances: 1, concurrency: 4, queue: 10, steps: [{ kind: work, time: 1 ms }] }
   search: { instances: 1, concurrency: 4, steps: [{ work: 1 ms }] }
 incidents:
-  - { slow: search, factor: 2, at: 10 s, for: 10 s, says: search }
+  - { slow: search, factor: 2, at: 10 s, for: 10 s, description: search }
 `;
 
 describe("the sketch line", () => {
@@ -186,7 +186,7 @@ describe("restructuring", () => {
     const once = rename(handwritten, toGraph(handwritten), "db", "store");
     const renamed = toGraph(rename(once, toGraph(once), "search", "index"));
     expect(Object.keys(renamed.services)).toEqual(["web", "store", "index"]);
-    expect(renamed).toMatchObject({ name: "db", incidents: [{ service: "index", says: "search" }] });
+    expect(renamed).toMatchObject({ name: "db", incidents: [{ service: "index", description: "search" }] });
     expect(() => rename(handwritten, toGraph(handwritten), "db", "users")).toThrow("already taken");
   });
 

@@ -18,8 +18,8 @@ export function assertValid(text: string): string {
     return text;
   } catch (error) {
     if (!(error instanceof DeclarationError)) throw error;
-    const { says, hint } = error.problems[0]!;
-    throw new ChangeError(`${says} ${hint}`);
+    const { message, hint } = error.problems[0]!;
+    throw new ChangeError(`${message} ${hint}`);
   }
 }
 

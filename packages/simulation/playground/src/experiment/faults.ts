@@ -91,7 +91,7 @@ const replayedKinds = ["traffic", "slow", "speed", "down", "errors", "partition"
 
 function toDeclaredFaults(incident: Incident, index: number): Fault[] {
   if (!replayedKinds.includes(incident.kind)) return [];
-  const label = `Your incident ${index + 1} (${incident.says ?? incident.kind}), alone for 30 s`;
+  const label = `Your incident ${index + 1} (${incident.description ?? incident.kind}), alone for 30 s`;
   const target = "service" in incident ? incident.service : "";
   return [{ ...createFault("incident", target, label, [{ ...incident, ...period }]), id: `incident:${index + 1}` }];
 }

@@ -35,8 +35,8 @@ function readGraph(document: Document): ServiceGraph {
     return readServiceGraph(document.toString(), "graph.yaml");
   } catch (error) {
     if (!(error instanceof DeclarationError)) throw error;
-    const { path, says, hint } = error.problems[0]!;
-    throw new ImportError(`It doesn't fit in a service graph${path === "" ? "" : ` at ${path}`}. ${says} ${hint}`, {
+    const { path, message, hint } = error.problems[0]!;
+    throw new ImportError(`It doesn't fit in a service graph${path === "" ? "" : ` at ${path}`}. ${message} ${hint}`, {
       cause: error,
     });
   }

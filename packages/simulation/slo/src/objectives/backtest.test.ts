@@ -121,7 +121,7 @@ describe("a backtest", () => {
 
 describe("canJudge", () => {
   const findProblem = (badShare: string): string | undefined =>
-    canJudge({ ...objective, indicator: { ...objective.indicator, badShare } }, outage, "3.0").missing?.says;
+    canJudge({ ...objective, indicator: { ...objective.indicator, badShare } }, outage, "3.0").missing?.message;
 
   it.each([objective.indicator.badShare, `${errors} / ignoring(code) group_left sum without (code) (${requests})`])(
     "accepts %s",

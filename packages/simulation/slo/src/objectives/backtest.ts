@@ -180,7 +180,8 @@ function reportAlert(alert: BudgetAlert, firing: readonly boolean[], measured: M
     alert,
     above,
     canFire: above < 1,
-    unknown: blocker === undefined ? (unmeasured.length > 0 ? noResult : undefined) : `${blocker.says} ${blocker.hint}`,
+    unknown:
+      blocker === undefined ? (unmeasured.length > 0 ? noResult : undefined) : `${blocker.message} ${blocker.hint}`,
     neverHold: alert.conditions.filter((condition) => condition.above >= 1),
     emptyWindows: unmeasured,
     blindMinutes: Math.max(0, ...windows.map((minutes) => measured.blindMinutes(minutes))),

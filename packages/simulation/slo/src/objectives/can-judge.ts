@@ -34,7 +34,7 @@ function detectSelfDivision(expression: Expression): MissingEvents | undefined {
   const matcher = significant.find(({ label }) => label !== "__name__" && isMatched(label));
   if (matcher === undefined) return undefined;
   return {
-    says: `The query has no sum(), so Prometheus divides each series by itself and ignores events with a different ${matcher.label}.`,
+    message: `The query has no sum(), so Prometheus divides each series by itself and ignores events with a different ${matcher.label}.`,
     hint: "Wrap both sides of the division in sum(…).",
     isBlind: false,
     isExported: true,

@@ -9,7 +9,7 @@ import { collectAbsenceSelectors, findUnmet } from "./unmet-selectors.ts";
 /** The reason a query can't be evaluated on a history. */
 export interface MissingEvents {
   /** The mismatch between the query and the history. */
-  readonly says: string;
+  readonly message: string;
   readonly hint: string;
   /**
    * Whether the series exist with a different label spelling, so that alerts on the query miss them in production too.
@@ -21,7 +21,7 @@ export interface MissingEvents {
 
 /** Creates the reason for an unknown verdict on a query whose metrics are in the history. */
 export const createUnknownVerdict = (message: string, hint = ""): MissingEvents => ({
-  says: message,
+  message,
   hint,
   isBlind: false,
   isExported: true,
@@ -72,14 +72,14 @@ function explainMissingMetric({ selector, role }: UnmetSelector, series: readonl
   const metric = getMetricName(selector) ?? formatSelector(selector);
   const zeroHint = ` If it has never been incremented, add a line such as "${metric} 0 1796083200", with a timestamp inside the history.`;
   return {
-    says: `The query needs ${formatSelector(selector)}; the history has ${formatSample(series.map(({ labels }) => seriesText(labels)))}.`,
+    message: `The query needs ${formatSelector(selector)}; the history has ${formatSample(series.map(({ labels }) => seriesText(labels)))}.`,
     hint: `Export this metric too.${role === "needed" ? "" : zeroHint}`,
     isBlind: false,
   };
 }
 
 const describeMissingLabel = (label: string, metric: string): Reason => ({
-  says: `The history has no label "${label}" for ${metric}, which the query uses to identify bad events.`,
+  message: `The history has no label "${label}" for ${metric}, which the query uses to identify bad events.`,
   hint: `Export the metric without sum(), or with sum by (${label}).`,
   isBlind: false,
 });
@@ -88,7 +88,7 @@ function describeAlternateSpelling(selector: Selector, { label, value }: Matcher
   const [short, long] = value.length < equivalent.length ? [value, equivalent] : [equivalent, value];
   const pattern = long === `${short}.0` ? `${short}(\\\\.0)?` : `${short}|${long}`;
   return {
-    says: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${label}="${equivalent}". Alerts on it see none of these events.`,
+    message: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${label}="${equivalent}". Alerts on it see none of these events.`,
     hint: `Use ${label}=~"${pattern}". Prometheus 3 writes whole numbers with ".0", and older releases don't.`,
     isBlind: true,
   };
@@ -120,7 +120,7 @@ function explain(
 ): Reason | undefined {
   const { selector, role } = unmet;
   if (isContradictory(selector))
-    return { says: `No series can match ${formatSelector(selector)}.`, hint: "Fix the query.", isBlind: false };
+    return { message: `No series can match ${formatSelector(selector)}.`, hint: "Fix the query.", isBlind: false };
   const metric = getMetricName(selector);
   const metricSeries = series.filter(({ labels }) => labels["__name__"] === metric);
   if (metric === undefined || metricSeries.length === 0) return explainMissingMetric(unmet, series);
@@ -146,7 +146,7 @@ function explain(
     seriesText(culprit === undefined ? labels : { __name__: metric, [culprit.label]: labels[culprit.label] ?? "" }),
   );
   return {
-    says: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${formatSample(available)}.`,
+    message: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${formatSample(available)}.`,
     hint: `Fix the query, or export these series too.${suspect === undefined || role !== "failures" ? "" : ` If "${suspect}" isn't a failure, add --not-failure "${suspect}".`}`,
     isBlind: false,
   };

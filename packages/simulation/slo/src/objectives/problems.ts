@@ -12,7 +12,7 @@ export interface BacktestProblem {
     | "blind-after-quiet-time"
     | "too-little-traffic"
     | "incident-missed";
-  readonly says: string;
+  readonly message: string;
   readonly hint: string;
 }
 
@@ -52,7 +52,7 @@ export function problemsOf(result: BacktestResult): readonly BacktestProblem[] {
   const worst = Math.max(budget.spent, budget.worst?.spent ?? 0);
   const overspent: BacktestProblem = {
     kind: "budget-overspent",
-    says: describeOverspending(result, worst),
+    message: describeOverspending(result, worst),
     hint: "Improve the service, or lower the target to a level that users accept.",
   };
   const missed = incidents.filter(({ outcome }) => outcome === "missed");
@@ -61,7 +61,7 @@ export function problemsOf(result: BacktestResult): readonly BacktestProblem[] {
     ...result.alerts.flatMap((report) => findAlertProblems(report, result)),
     ...missed.map(({ incident: { name }, ticketAfter }): BacktestProblem => ({
       kind: "incident-missed",
-      says: `No page was sent for the incident "${name}"${ticketAfter === undefined ? "" : ", only a ticket"}.`,
+      message: `No page was sent for the incident "${name}"${ticketAfter === undefined ? "" : ", only a ticket"}.`,
       hint: "Either its errors aren't in these metrics, or there were too few for this target. If they're there, add an alert for them. A higher target would also catch them, but would page more often.",
     })),
   ];
@@ -79,21 +79,21 @@ function findAlertProblems(
   for (const condition of neverHold) {
     problems.push({
       kind: canFire ? "condition-never-holds" : "never-fires",
-      says: `${alert.name} ${canFire ? "has a condition that never holds" : "can never fire"}: ${formatWindows(condition)} requires more than ${percentText(condition.above)} bad events.`,
+      message: `${alert.name} ${canFire ? "has a condition that never holds" : "can never fire"}: ${formatWindows(condition)} requires more than ${percentText(condition.above)} bad events.`,
       hint: `Use a burn rate below ${factor}, or a higher target.`,
     });
   }
   if (blindMinutes > 0) {
     problems.push({
       kind: "blind-after-quiet-time",
-      says: `${alert.name} couldn't fire for ${minutesText(blindMinutes)}: its query divides by zero when there's no traffic, which makes the whole window NaN.`,
+      message: `${alert.name} couldn't fire for ${minutesText(blindMinutes)}: its query divides by zero when there's no traffic, which makes the whole window NaN.`,
       hint: "Filter out those samples: use (errors / total >= 0) inside the subquery.",
     });
   }
   if (alert.severity === "page" && singleFailureRate > maxSingleFailureFraction) {
     problems.push({
       kind: "too-little-traffic",
-      says: `Too little traffic: ${percentText(singleFailureRate)} of the time, a single failure is enough to fire ${alert.name}.`,
+      message: `Too little traffic: ${percentText(singleFailureRate)} of the time, a single failure is enough to fire ${alert.name}.`,
       hint: `This alert needs at least ${minEventsPerHour} events per hour. With fewer, use longer windows, combine services, or add synthetic requests.`,
     });
   }

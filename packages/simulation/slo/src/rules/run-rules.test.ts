@@ -26,7 +26,7 @@ function listFiredAlerts(rules: readonly Rule[], ...history: readonly TimeSeries
   return runRules([{ name: "all", interval: minute, rules }], history, "3.0").map(({ instances, unknown }) =>
     unknown === undefined
       ? instances.flatMap((instance) => instance.fired.map(({ from, to }) => [from / minute, to / minute]))
-      : unknown.says,
+      : unknown.message,
   );
 }
 

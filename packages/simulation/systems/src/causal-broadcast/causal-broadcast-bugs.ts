@@ -33,35 +33,43 @@ const replyBeforeQuestion = scene(
 export const causalBroadcastBugs: readonly CausalBug[] = [
   {
     id: "order-of-each-sender-only",
-    says: "A message only waits for earlier messages from the same sender, so a reply can be delivered before the question.",
+    description:
+      "A message only waits for earlier messages from the same sender, so a reply can be delivered before the question.",
     seen: "A common misreading of the delivery condition that omits its second half, which checks the other members' entries. The result is FIFO broadcast.",
-    report: { says: "Web of Needs, issue 402", url: "https://github.com/researchstudio-sat/webofneeds/issues/402" },
+    report: {
+      description: "Web of Needs, issue 402",
+      url: "https://github.com/researchstudio-sat/webofneeds/issues/402",
+    },
     overrides: withDeliveryRule(({ vector }, { sender, vector: sent }) => sent[sender] === vector[sender]! + 1),
     shows: replyBeforeQuestion,
     card: {
       property: "causal-order",
       title: "FIFO order only",
-      harm: "You see the reply, but not the question someone else asked.",
-      says: "Server 4 delivers each sender's messages in order. But A and B have different senders, so the reply B can appear before the question A.",
+      impact: "You see the reply, but not the question someone else asked.",
+      description:
+        "Server 4 delivers each sender's messages in order. But A and B have different senders, so the reply B can appear before the question A.",
     },
   },
   {
     id: "vectors-merged-not-checked",
-    says: "Messages are delivered as they arrive, and vectors are merged.",
+    description: "Messages are delivered as they arrive, and vectors are merged.",
     seen: "A common bug: confusing the vector clock's update rule with the delivery rule.",
-    report: { says: "Session, a messenger, issue 2377", url: "https://github.com/oxen-io/session-desktop/issues/2377" },
+    report: {
+      description: "Session, a messenger, issue 2377",
+      url: "https://github.com/oxen-io/session-desktop/issues/2377",
+    },
     overrides: withDeliveryRule(() => true),
     shows: replyBeforeQuestion,
     card: {
       property: "causal-order",
       title: "Deliver on arrival",
-      harm: "You read a reply to a question you can't see.",
-      says: "B reaches server 4 first and is delivered immediately. Users there see a reply without a question.",
+      impact: "You read a reply to a question you can't see.",
+      description: "B reaches server 4 first and is delivered immediately. Users there see a reply without a question.",
     },
   },
   {
     id: "gaps-allowed",
-    says: "Any later message from a sender can be delivered, not just the next one.",
+    description: "Any later message from a sender can be delivered, not just the next one.",
     seen: "A common off-by-one in the delivery condition: accepting any higher sequence number, when the paper requires exactly the next one.",
     overrides: withDeliveryRule(({ vector }, { sender, vector: sent }) =>
       sent.every((count, member) => (member === sender ? count > vector[member]! : count <= vector[member]!)),
@@ -69,7 +77,8 @@ export const causalBroadcastBugs: readonly CausalBug[] = [
   },
   {
     id: "increments-on-delivery",
-    says: "A member counts deliveries in its own vector entry, so its next message seems to depend on messages that don't exist.",
+    description:
+      "A member counts deliveries in its own vector entry, so its next message seems to depend on messages that don't exist.",
     seen: "A common bug: using a vector clock that counts all events, even though the protocol counts only broadcasts.",
     overrides: ({ on }) => ({
       on: {
@@ -88,13 +97,14 @@ export const causalBroadcastBugs: readonly CausalBug[] = [
     card: {
       property: "recovers",
       title: "Count received messages too",
-      harm: "Everyone waits for a message that doesn't exist.",
-      says: "Server 2 counts A, which it only received, as its own message. B then looks like its second message, and the others wait for the first.",
+      impact: "Everyone waits for a message that doesn't exist.",
+      description:
+        "Server 2 counts A, which it only received, as its own message. B then looks like its second message, and the others wait for the first.",
     },
   },
   {
     id: "deliveries-not-on-disk",
-    says: "After a crash, a member forgets what it delivered and restarts its sequence numbers at one.",
+    description: "After a crash, a member forgets what it delivered and restarts its sequence numbers at one.",
     seen: "A common bug when adding restarts to a protocol that assumes failed processes never return.",
     overrides: () => ({ durable: [] }),
     shows: scene(
@@ -107,19 +117,20 @@ export const causalBroadcastBugs: readonly CausalBug[] = [
     card: {
       property: "delivered-once",
       title: "Delivered in memory only",
-      harm: "A message you've already read is gone.",
-      says: "Server 4 restarts after delivering A. It remembers nothing, and nobody resends A.",
+      impact: "A message you've already read is gone.",
+      description: "Server 4 restarts after delivering A. It remembers nothing, and nobody resends A.",
     },
   },
   {
     id: "nothing-sent-again",
-    says: "Lost messages aren't retransmitted, so everything that depends on them waits forever.",
+    description: "Lost messages aren't retransmitted, so everything that depends on them waits forever.",
     seen: "The paper assumes lossless channels, and it's easy to take that for granted.",
     overrides: () => ({ on: { compare: () => undefined } }),
   },
   {
     id: "only-the-sender-sends-again",
-    says: "A member only retransmits its own messages. If a sender crashes partway through a broadcast, the remaining members never receive it.",
+    description:
+      "A member only retransmits its own messages. If a sender crashes partway through a broadcast, the remaining members never receive it.",
     seen: "A common shortcut. In Isis and Horus, the survivors of a crash exchange the messages that the failed member sent to only some of them (the flush protocol).",
     overrides: ({ on }) => ({
       on: {
@@ -132,7 +143,7 @@ export const causalBroadcastBugs: readonly CausalBug[] = [
   },
   {
     id: "broadcast-twice",
-    says: "If the network duplicates a client's request, it's broadcast twice.",
+    description: "If the network duplicates a client's request, it's broadcast twice.",
     seen: "A common bug when at-least-once delivery meets an operation that isn't idempotent.",
     overrides: () => ({
       on: {
@@ -151,8 +162,9 @@ export const causalBroadcastBugs: readonly CausalBug[] = [
     card: {
       property: "delivered-once",
       title: "No deduplication",
-      harm: "You read the same message twice.",
-      says: "The network delivers the request for A a second time. Server 1 treats it as a new message with the same text.",
+      impact: "You read the same message twice.",
+      description:
+        "The network delivers the request for A a second time. Server 1 treats it as a new message with the same text.",
     },
   },
 ];

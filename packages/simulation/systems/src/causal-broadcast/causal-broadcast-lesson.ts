@@ -14,21 +14,22 @@ export const causalBroadcastLesson = defineLesson<CausalBroadcastState, Message>
   legend: "A dashed letter has been received but not yet delivered to the user.",
   scene: scene({ nodes: 4, shown: [0, 150] }, call(20, "c1 broadcast n1"), call(60, "c2 broadcast n2"), slowLink),
   steps: [
-    { at: 0, title: "A question", says: "Server 1 broadcasts A. The message to server 4 is delayed." },
+    { at: 0, title: "A question", description: "Server 1 broadcasts A. The message to server 4 is delayed." },
     {
       at: 52,
       title: "A reply",
-      says: "Server 2 has delivered A and replies with B. B carries a vector clock that lists its causal dependencies.",
+      description:
+        "Server 2 has delivered A and replies with B. B carries a vector clock that lists its causal dependencies.",
     },
     {
       at: 72,
       title: "Buffered",
-      says: "B reaches server 4 before A does. Server 4 sees that a dependency is missing, so it buffers B.",
+      description: "B reaches server 4 before A does. Server 4 sees that a dependency is missing, so it buffers B.",
     },
     {
       at: 112,
       title: "Causal order",
-      says: "A arrives, and server 4 delivers both in order. Nobody ever saw the reply without the question.",
+      description: "A arrives, and server 4 delivers both in order. Nobody ever saw the reply without the question.",
     },
   ],
   mistakes: toLessonCards(causalBroadcastBugs),
@@ -39,8 +40,8 @@ export const causalBroadcastLesson = defineLesson<CausalBroadcastState, Message>
     if (waitingNode >= 0) {
       const { value } = (nodes[waitingNode]!.state as CausalBroadcastState).waiting[0]!;
       return [
-        { says: `${getLabel(value)} is sent`, answer: history.findIndex(({ input }) => input === value) },
-        { says: `never shows ${getLabel(value)}`, node: waitingNode, who: "server" },
+        { description: `${getLabel(value)} is sent`, answer: history.findIndex(({ input }) => input === value) },
+        { description: `never shows ${getLabel(value)}`, node: waitingNode, who: "server" },
       ];
     }
     const reads = history.flatMap(({ f, outcome, output }, answer) =>
@@ -48,13 +49,17 @@ export const causalBroadcastLesson = defineLesson<CausalBroadcastState, Message>
         ? [{ answer, labels: (output as readonly number[]).map((entry) => getLabel(entry)) }]
         : [],
     );
-    const readNotes = reads.map(({ answer, labels }) => ({ says: `sees ${labels.join(", ") || "nothing"}`, answer }));
+    const readNotes = reads.map(({ answer, labels }) => ({
+      description: `sees ${labels.join(", ") || "nothing"}`,
+      answer,
+    }));
     if (readNotes.length > 1) return readNotes;
     const { answer, labels } = reads[0]!;
-    if (new Set(labels).size < labels.length) return [{ says: `${labels[0]!} is sent once`, answer: 0 }, ...readNotes];
+    if (new Set(labels).size < labels.length)
+      return [{ description: `${labels[0]!} is sent once`, answer: 0 }, ...readNotes];
     return [
-      { says: `${getLabel(history[0]!.input)} is asked`, answer: 0 },
-      { says: `sees only ${labels.join(", ")}`, answer },
+      { description: `${getLabel(history[0]!.input)} is asked`, answer: 0 },
+      { description: `sees only ${labels.join(", ")}`, answer },
     ];
   },
   looks(history) {
@@ -65,7 +70,7 @@ export const causalBroadcastLesson = defineLesson<CausalBroadcastState, Message>
           ...delivered.map(({ value, sender }) => ({ text: getLabel(value), tone: sender + 1 })),
           ...waiting.map(({ value, sender }) => ({ text: getLabel(value), tone: sender + 1, open: true })),
         ],
-        ...(waiting.length > 0 ? { says: "waits" } : {}),
+        ...(waiting.length > 0 ? { description: "waits" } : {}),
       }),
       message: ({ type, item }) =>
         type === "item" ? { text: getLabel(item!.value), tone: item!.sender + 1, item: true } : undefined,

@@ -164,7 +164,7 @@ function isDeliverable({ delivered }: Readonly<CausalBroadcastState>, { sender, 
 
 const causalOrder: Property<CausalBroadcastState> = {
   id: "causal-order",
-  says: "A member delivers a message only after everything that its sender had delivered before sending it.",
+  description: "A member delivers a message only after everything that its sender had delivered before sending it.",
   formerWording: deliveryOrderWording,
   watch() {
     const checkedCounts = new Map<string, number>();
@@ -223,7 +223,8 @@ const broadcasts = 7;
 export const correctSystem: CorrectSystem<State, Requests, BroadcastReply, CausalBroadcastConfig> = {
   id: "causal-broadcast",
   title: "Causal broadcast with vector clocks",
-  says: "Members broadcast to their group. Nobody sees a reply before the question, because each message waits for everything its sender had seen.",
+  description:
+    "Members broadcast to their group. Nobody sees a reply before the question, because each message waits for everything its sender had seen.",
   leavesOut: "Membership is fixed: views, joins, and leaves aren't modeled. Logs aren't truncated.",
   source: "Birman, Schiper, Stephenson, Lightweight Causal and Atomic Group Multicast, ACM TOCS 9(3), 1991",
   node: causalBroadcast,

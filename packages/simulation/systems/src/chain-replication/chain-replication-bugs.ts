@@ -15,9 +15,9 @@ function withEmptySentList(state: ChainState, action: () => void): void {
 export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, ChainReply, ChainConfig>[] = [
   {
     id: "head-answers",
-    says: "The head acknowledges an update before the tail has it.",
+    description: "The head acknowledges an update before the tail has it.",
     seen: "A common shortcut: treating the head as a primary.",
-    report: { says: "ChiselStore, issue 32", url: "https://github.com/chiselstrike/chiselstore/issues/32" },
+    report: { description: "ChiselStore, issue 32", url: "https://github.com/chiselstrike/chiselstore/issues/32" },
     overrides: ({ on }) => ({
       on: {
         write(state, message, ctx) {
@@ -37,13 +37,13 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
     card: {
       property: "linearizable",
       title: "The head acknowledges",
-      harm: "Your write was acknowledged, but the next read doesn't see it.",
-      says: "The head replies as soon as it has B. B is delayed on its way to the tail, which still returns A.",
+      impact: "Your write was acknowledged, but the next read doesn't see it.",
+      description: "The head replies as soon as it has B. B is delayed on its way to the tail, which still returns A.",
     },
   },
   {
     id: "anyone-answers-queries",
-    says: "Every server serves queries from its local state.",
+    description: "Every server serves queries from its local state.",
     seen: "Terrace and Freedman, CRAQ (USENIX ATC 2009), explain what it takes to make this safe",
     overrides: () => ({
       on: { read: (state, message, ctx) => ctx.reply(message, { type: "read_ok", value: state.replica.value }) },
@@ -60,15 +60,16 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
     card: {
       property: "linearizable",
       title: "Read from any server",
-      harm: "The new value appears, and then the old one is back.",
-      says: "The head already has B, but the tail doesn't. One client reads from the head, and the next reads from the tail.",
+      impact: "The new value appears, and then the old one is back.",
+      description:
+        "The head already has B, but the tail doesn't. One client reads from the head, and the next reads from the tail.",
     },
   },
   {
     id: "no-lease",
-    says: "A tail that doesn't know it was removed keeps serving queries.",
+    description: "A tail that doesn't know it was removed keeps serving queries.",
     seen: "van Renesse and Schneider (2004) assume fail-stop servers; a common omission where that doesn't hold",
-    report: { says: "Consul, issue 54", url: "https://github.com/hashicorp/consul/issues/54" },
+    report: { description: "Consul, issue 54", url: "https://github.com/hashicorp/consul/issues/54" },
     overrides: ({ on }) => ({
       on: { read: (state, message, ctx) => on.read({ ...state, leaseUntil: Infinity }, message, ctx) },
     }),
@@ -82,13 +83,14 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
     card: {
       property: "linearizable",
       title: "The old tail keeps serving reads",
-      harm: "You get a stale read after a newer write was acknowledged.",
-      says: "Server 4 was the tail and is partitioned from the others. The chain commits B without it, but server 4 still returns A.",
+      impact: "You get a stale read after a newer write was acknowledged.",
+      description:
+        "Server 4 was the tail and is partitioned from the others. The chain commits B without it, but server 4 still returns A.",
     },
   },
   {
     id: "nothing-sent-again",
-    says: "A server doesn't resend unacknowledged updates to its new successor.",
+    description: "A server doesn't resend unacknowledged updates to its new successor.",
     seen: "van Renesse and Schneider (2004), section 3: the reason for the Sent list",
     overrides: ({ on, timers }) => ({
       on: {
@@ -104,7 +106,7 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
   },
   {
     id: "gaps-are-taken",
-    says: "A server accepts an update even though it's missing the previous one.",
+    description: "A server accepts an update even though it's missing the previous one.",
     seen: "A common bug: assuming that only the latest update matters.",
     overrides: ({ on }) => ({
       on: {
@@ -126,7 +128,8 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
   },
   {
     id: "silence-begins-with-a-call",
-    says: "After a restart, the master doesn't start a server's timeout until that server's first ping, so a dead server stays in the chain.",
+    description:
+      "After a restart, the master doesn't start a server's timeout until that server's first ping, so a dead server stays in the chain.",
     seen: "A common bug: the table of last pings starts empty, and servers missing from it are never checked.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -145,7 +148,7 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
   },
   {
     id: "own-absence-counts",
-    says: "After its own outage, the master removes every server it got no ping from while it was down.",
+    description: "After its own outage, the master removes every server it got no ping from while it was down.",
     seen: "Kubernetes, issue 32510, “NodeNotReady after controller-manager failover leads to deletion of all pods”",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -164,7 +167,7 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
   },
   {
     id: "replica-not-durable",
-    says: "A server loses its history in a crash but stays in the chain.",
+    description: "A server loses its history in a crash but stays in the chain.",
     seen: "A common bug: acknowledging a write before it's on disk.",
     overrides: () => ({ durable: ["chain", "seen"] }),
     shows: scene(
@@ -176,8 +179,9 @@ export const chainReplicationBugs: readonly KnownBug<ChainState, ChainRequest, C
     card: {
       property: "linearizable",
       title: "Stored in memory only",
-      harm: "One server restarts, and your write is gone.",
-      says: "Server 4 is the tail and has A only in memory. It crashes, restarts immediately, and returns nothing.",
+      impact: "One server restarts, and your write is gone.",
+      description:
+        "Server 4 is the tail and has A only in memory. It crashes, restarts immediately, and returns nothing.",
     },
   },
 ];

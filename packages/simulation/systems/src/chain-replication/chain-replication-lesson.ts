@@ -20,22 +20,26 @@ export const chainReplicationLesson = defineLesson<ChainState, ChainRequest | Ch
     {
       at: 90,
       title: "Down the chain",
-      says: "A client sends A to the head, which forwards it. Once the tail has A, every server does, so the tail acknowledges the write.",
+      description:
+        "A client sends A to the head, which forwards it. Once the tail has A, every server does, so the tail acknowledges the write.",
     },
     {
       at: 142,
       title: "The tail serves reads",
-      says: "All reads go to the tail. Every server before it has the same data, so no crash can undo a value it returned.",
+      description:
+        "All reads go to the tail. Every server before it has the same data, so no crash can undo a value it returned.",
     },
     {
       at: 198,
       title: "A gap in the chain",
-      says: "Server 3 crashes, and B gets no further than the head. B isn't committed, so its client has to wait.",
+      description:
+        "Server 3 crashes, and B gets no further than the head. B isn't committed, so its client has to wait.",
     },
     {
       at: 318,
       title: "The chain is repaired",
-      says: "The master removes server 3 from the chain. The head resends B to its new successor, and the write is acknowledged.",
+      description:
+        "The master removes server 3 from the chain. The head resends B to its new successor, and the write is acknowledged.",
     },
   ],
   mistakes: toLessonCards(chainReplicationBugs),
@@ -43,12 +47,12 @@ export const chainReplicationLesson = defineLesson<ChainState, ChainRequest | Ch
     const getLabel = createKeyValueLabeler(history);
     return {
       node({ chain, replica }, node) {
-        if (node === 0) return { tone: chain.number, waits: true, says: "master" };
+        if (node === 0) return { tone: chain.number, waits: true, description: "master" };
         const position = chain.servers.indexOf(`n${node + 1}`);
         const isTail = position >= 0 && position === chain.servers.length - 1;
         return {
           tone: chain.number,
-          says: position < 0 ? "not in chain" : isTail ? "tail" : position === 0 ? "head" : "middle",
+          description: position < 0 ? "not in chain" : isTail ? "tail" : position === 0 ? "head" : "middle",
           ...(isTail ? { leads: true } : {}),
           ...(replica.value === null
             ? {}

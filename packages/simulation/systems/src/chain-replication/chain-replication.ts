@@ -249,7 +249,7 @@ function replyToClient({ client, id }: Update, ctx: Ctx): void {
 const updatePropagation: Property<ChainState> = {
   id: "update-propagation",
   kind: "step",
-  says: "A server's history is a prefix of its predecessor's (section 3).",
+  description: "A server's history is a prefix of its predecessor's (section 3).",
   formerWording: updatePropagationWording,
   watch() {
     const histories = new Map<number, number>();
@@ -279,7 +279,7 @@ const updatePropagation: Property<ChainState> = {
 export const correctSystem: CorrectSystem<ChainState, ChainRequest, ChainReply, ChainConfig> = {
   id: "chain-replication",
   title: "Chain replication",
-  says: "Updates travel from the head down the chain and take effect at the tail, which serves all queries.",
+  description: "Updates travel from the head down the chain and take effect at the tail, which serves all queries.",
   leavesOut:
     "The master is a single node. A server that's removed from the chain never rejoins. The data is a single register.",
   source: "van Renesse and Schneider, Chain Replication (OSDI 2004)",

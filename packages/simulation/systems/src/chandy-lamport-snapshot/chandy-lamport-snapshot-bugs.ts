@@ -31,7 +31,7 @@ export const slowLink = slow([10, 60], "n2 > n3", 25);
 export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
   {
     id: "marker-after-later-messages",
-    says: "A process records its state but delays its markers, so it may send money in between.",
+    description: "A process records its state but delays its markers, so it may send money in between.",
     seen: "A common misreading of the marker-sending rule, which requires the marker to precede any further message.",
     overrides: () => ({
       on: {
@@ -46,13 +46,15 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
     card: {
       property: "snapshots-show-the-total",
       title: "Snapshot now, marker later",
-      harm: "The books show more money than actually exists.",
-      says: "Bank 1 records its balance but sends its markers a little later. Money it sends in between is counted at both ends.",
+      impact: "The books show more money than actually exists.",
+      description:
+        "Bank 1 records its balance but sends its markers a little later. Money it sends in between is counted at both ends.",
     },
   },
   {
     id: "channels-not-recorded",
-    says: "Money that arrives between recording the state and receiving a channel's marker isn't counted as in transit.",
+    description:
+      "Money that arrives between recording the state and receiving a channel's marker isn't counted as in transit.",
     seen: "A common misreading of the marker-receiving rule: process states alone aren't a global state.",
     overrides: withReceiver((state, src, payload, ctx) => {
       receive(state, src, payload, ctx);
@@ -67,13 +69,14 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
     card: {
       property: "snapshots-show-the-total",
       title: "Count only the balances",
-      harm: "The books show less money than actually exists.",
-      says: "The banks record their balances, but nobody records the money in transit. The total is wrong even though no money was lost.",
+      impact: "The books show less money than actually exists.",
+      description:
+        "The banks record their balances, but nobody records the money in transit. The total is wrong even though no money was lost.",
     },
   },
   {
     id: "record-after-the-marker",
-    says: "A channel is recorded until every channel's marker has arrived, not just its own.",
+    description: "A channel is recorded until every channel's marker has arrived, not just its own.",
     seen: "A common misreading of the marker-receiving rule; aligned checkpoints in stream processors must stop each input at its own barrier.",
     overrides: withReceiver((state, src, payload, ctx) => {
       const { recordings } = state.process;
@@ -90,13 +93,14 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
     card: {
       property: "snapshots-show-the-total",
       title: "Keep recording until the end",
-      harm: "Money that a bank just sent is counted twice.",
-      says: "Bank 2 records its balance, then sends 29 to bank 1. Bank 1 still records it as in transit, so it's counted twice.",
+      impact: "Money that a bank just sent is counted twice.",
+      description:
+        "Bank 2 records its balance, then sends 29 to bank 1. Bank 1 still records it as in transit, so it's counted twice.",
     },
   },
   {
     id: "state-recorded-again",
-    says: "A process records its state again on every later marker.",
+    description: "A process records its state again on every later marker.",
     seen: "A common misreading of the marker-receiving rule, whose first case only applies to a process that hasn't recorded its state.",
     overrides: withReceiver((state, src, payload, ctx) => {
       const { balance, recordings } = state.process;
@@ -107,7 +111,7 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
   },
   {
     id: "channels-without-order",
-    says: "Messages are handled in arrival order, so money can overtake a marker that was sent before it.",
+    description: "Messages are handled in arrival order, so money can overtake a marker that was sent before it.",
     seen: "The paper assumes FIFO channels: messages are received in the order they were sent.",
     overrides: () => ({
       on: {
@@ -120,13 +124,13 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
   },
   {
     id: "process-forgets-in-a-crash",
-    says: "Nothing is written to disk, so a crash resets an account to its initial balance.",
+    description: "Nothing is written to disk, so a crash resets an account to its initial balance.",
     seen: "The paper assumes that processes don't fail.",
     overrides: () => ({ durable: [] }),
   },
   {
     id: "transfer-carried-out-twice",
-    says: "If the network duplicates a transfer, it's executed twice.",
+    description: "If the network duplicates a transfer, it's executed twice.",
     seen: "A common bug when at-least-once delivery meets an operation that isn't idempotent.",
     overrides: ({ on }) => ({
       on: {
@@ -140,8 +144,8 @@ export const chandyLamportSnapshotBugs: readonly SnapshotBug[] = [
     card: {
       property: "transfers-once",
       title: "One transfer, paid twice",
-      harm: "You send money once, and you're debited twice.",
-      says: "The network delivers the transfer request a second time, and bank 2 pays again.",
+      impact: "You send money once, and you're debited twice.",
+      description: "The network delivers the transfer request a second time, and bank 2 pays again.",
     },
   },
 ];

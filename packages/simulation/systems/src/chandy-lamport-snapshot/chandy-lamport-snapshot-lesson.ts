@@ -26,17 +26,19 @@ export const chandyLamportSnapshotLesson = defineLesson<SnapshotState, Message>(
     {
       at: 0,
       title: "Money in transit",
-      says: "Bank 2 sends money to bank 3, and the message is slow. For a while, no bank has the money.",
+      description: "Bank 2 sends money to bank 3, and the message is slow. For a while, no bank has the money.",
     },
     {
       at: 30,
       title: "Take a snapshot",
-      says: "Bank 1 records its balance and sends a marker, which tells the others to do the same. Transfers continue meanwhile.",
+      description:
+        "Bank 1 records its balance and sends a marker, which tells the others to do the same. Transfers continue meanwhile.",
     },
     {
       at: 42,
       title: "Record the channel",
-      says: "Bank 3 has recorded its balance and is waiting for bank 2's marker. Money that arrives before the marker was in transit, so bank 3 records it too. Otherwise the total would come up short.",
+      description:
+        "Bank 3 has recorded its balance and is waiting for bank 2's marker. Money that arrives before the marker was in transit, so bank 3 records it too. Otherwise the total would come up short.",
     },
   ],
   mistakes: toLessonCards(chandyLamportSnapshotBugs),
@@ -46,22 +48,22 @@ export const chandyLamportSnapshotLesson = defineLesson<SnapshotState, Message>(
       const [, sent] = run.history[0]!.input as readonly [string, number];
       const { balance } = (run.nodes[1]!.state as SnapshotState).process;
       return [
-        { says: `send ${sent}`, answer: 0 },
-        { says: `${openingBalance - balance} debited`, node: 1 },
+        { description: `send ${sent}`, answer: 0 },
+        { description: `${openingBalance - balance} debited`, node: 1 },
       ];
     }
     const [balances, inTransit] = run.history[snapshotIndex]!.output as readonly [number, number];
     const totalBalance = run.nodes.reduce((sum, { state }) => sum + (state as SnapshotState).process.balance, 0);
     return [
-      { says: `actual total: ${totalBalance}`, effect: snapshotIndex },
-      { says: `snapshot: ${balances + inTransit}`, answer: snapshotIndex },
+      { description: `actual total: ${totalBalance}`, effect: snapshotIndex },
+      { description: `snapshot: ${balances + inTransit}`, answer: snapshotIndex },
     ];
   },
   looks: () => ({
     node({ process }) {
       const [recording] = process.recordings.values();
       return {
-        says: `holds ${process.balance}`,
+        description: `holds ${process.balance}`,
         ...(recording === undefined
           ? {}
           : {

@@ -203,7 +203,8 @@ const openingBalance = 100;
 
 const snapshotsAddUp: Property<SnapshotState> = {
   id: "snapshots-show-the-total",
-  says: "In every snapshot, the balances and the money in transit add up to the total, and no more is in transit than was sent.",
+  description:
+    "In every snapshot, the balances and the money in transit add up to the total, and no more is in transit than was sent.",
   judge({ history, nodes }) {
     const total = nodes.length * openingBalance;
     let snapshots = 0;
@@ -215,50 +216,51 @@ const snapshotsAddUp: Property<SnapshotState> = {
       );
       const sent = transfers.reduce((amounts, { input }) => amounts + Number((input as readonly Value[])[1]), 0);
       if (inTransit! > sent) {
-        const says = `A snapshot shows ${inTransit} in transit, but only ${sent} had been sent.`;
-        return { verdict: "violated", kind: "never sent", says, operations: [index] };
+        const message = `A snapshot shows ${inTransit} in transit, but only ${sent} had been sent.`;
+        return { verdict: "violated", kind: "never sent", message, operations: [index] };
       }
       const sum = balances! + inTransit!;
       snapshots += 1;
       if (sum === total) continue;
-      const says = `A snapshot shows ${balances} in accounts and ${inTransit} in transit, which is ${sum} instead of ${total}.`;
+      const message = `A snapshot shows ${balances} in accounts and ${inTransit} in transit, which is ${sum} instead of ${total}.`;
       const kind = sum < total ? "money missing" : "money twice";
-      return { verdict: "violated", kind, says, operations: [index] };
+      return { verdict: "violated", kind, message, operations: [index] };
     }
-    return { verdict: "holds", says: `${snapshots} snapshots show ${total}.` };
+    return { verdict: "holds", message: `${snapshots} snapshots show ${total}.` };
   },
 };
 
 export const moneyIsConserved: Property<SnapshotState> = {
   id: "money-is-conserved",
-  says: "When no money is in transit, the accounts add up to the initial total.",
+  description: "When no money is in transit, the accounts add up to the initial total.",
   judge({ nodes }) {
     if (!nodes.every(({ state }) => areIdle(state.process.links))) {
-      return { verdict: "holds", says: "Money is still in transit at the end." };
+      return { verdict: "holds", message: "Money is still in transit at the end." };
     }
     const total = nodes.length * openingBalance;
     const totalBalance = nodes.reduce((sum, { state }) => sum + state.process.balance, 0);
-    const says = `The accounts hold ${totalBalance} of ${total}.`;
-    return { verdict: totalBalance === total ? "holds" : "violated", says };
+    const message = `The accounts hold ${totalBalance} of ${total}.`;
+    return { verdict: totalBalance === total ? "holds" : "violated", message };
   },
 };
 
 const transfersApplyOnce: Property<SnapshotState> = {
   id: "transfers-once",
-  says: "A transfer is executed exactly once if it was acknowledged, at most once if it got no response, and never if it was rejected.",
+  description:
+    "A transfer is executed exactly once if it was acknowledged, at most once if it got no response, and never if it was rejected.",
   judge({ history, nodes }) {
     const transfers = history.filter(({ f }) => f === "transfer");
     const acknowledged = transfers.filter(({ outcome }) => outcome === "ok").length;
     const unanswered = transfers.filter(({ outcome }) => outcome === "open").length;
     const applied = nodes.reduce((sum, { state }) => sum + state.process.transfers, 0);
-    const says = `${applied} transfers were applied, ${acknowledged} were acknowledged, and ${unanswered} got no response.`;
-    return { verdict: applied >= acknowledged && applied <= acknowledged + unanswered ? "holds" : "violated", says };
+    const message = `${applied} transfers were applied, ${acknowledged} were acknowledged, and ${unanswered} got no response.`;
+    return { verdict: applied >= acknowledged && applied <= acknowledged + unanswered ? "holds" : "violated", message };
   },
 };
 
 const transfersMatchRequests: Property<SnapshotState> = {
   id: "transfers-as-asked",
-  says: "A new transfer is executed if and only if the account has enough money.",
+  description: "A new transfer is executed if and only if the account has enough money.",
   formerWording: transfersWording,
   watch() {
     const accounts = new Map<string, Pick<Process, "balance" | "transfers" | "lastRequests">>();
@@ -302,7 +304,8 @@ function createWorkload(size: WorkloadSize): Workload<BankRequest, BankReply> {
 export const correctSystem: CorrectSystem<State, Requests, BankReply, SnapshotConfig> = {
   id: "chandy-lamport-snapshot",
   title: "Distributed snapshots",
-  says: "Accounts transfer money while global snapshots are taken. Markers on the channels separate messages sent before the snapshot from those sent after.",
+  description:
+    "Accounts transfer money while global snapshots are taken. Markers on the channels separate messages sent before the snapshot from those sent after.",
   leavesOut:
     "A process that fails permanently blocks every snapshot; the paper assumes no failures. Here, data on disk survives a crash.",
   source:

@@ -46,10 +46,11 @@ function countIgnoringView(
 export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Replies, HashingConfig>[] = [
   {
     id: "dropped-when-told",
-    says: "A fallback node deletes its hinted replica after sending it to the owner, without waiting for an acknowledgment.",
+    description:
+      "A fallback node deletes its hinted replica after sending it to the owner, without waiting for an acknowledgment.",
     seen: "A common misreading of section 4.6, which only lets the fallback node delete once the transfer succeeds.",
     report: {
-      says: "Affinidi’s TDK, pull request 606",
+      description: "Affinidi’s TDK, pull request 606",
       url: "https://github.com/affinidi/affinidi-tdk-rs/pull/606",
     },
     overrides: ({ timers }) => ({
@@ -72,15 +73,16 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
     card: {
       property: "writes-are-kept",
       title: "Hand off without an ack",
-      harm: "Two servers come back without what you added.",
-      says: "Server 4 stands in for two owners that are down. It sends them A and deletes its copy immediately. Then server 1's disk fails.",
+      impact: "Two servers come back without what you added.",
+      description:
+        "Server 4 stands in for two owners that are down. It sends them A and deletes its copy immediately. Then server 1's disk fails.",
     },
   },
   {
     id: "conflict-by-arrival",
-    says: "When a cart has two versions, the last to arrive wins.",
+    description: "When a cart has two versions, the last to arrive wins.",
     seen: "A common bug. Section 4.4 keeps both versions so that no added item is lost.",
-    report: { says: "Riak, tested by Jepsen in 2013", url: "https://aphyr.com/posts/285-call-me-maybe-riak" },
+    report: { description: "Riak, tested by Jepsen in 2013", url: "https://aphyr.com/posts/285-call-me-maybe-riak" },
     overrides: ({ on }) => ({
       on: {
         put(state, message, ctx) {
@@ -98,16 +100,17 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
     card: {
       property: "writes-are-kept",
       title: "The last cart wins",
-      harm: "Two people each add an item, but only one item survives.",
-      says: "Two people add items concurrently. Each server keeps the cart that arrives last, and none of those carts has B.",
+      impact: "Two people each add an item, but only one item survives.",
+      description:
+        "Two people add items concurrently. Each server keeps the cart that arrives last, and none of those carts has B.",
     },
   },
   {
     id: "hint-counted-at-home",
-    says: "The coordinator stores the hint for an unresponsive owner itself and counts it toward the quorum.",
+    description: "The coordinator stores the hint for an unresponsive owner itself and counts it toward the quorum.",
     seen: "A common bug. Cassandra's consistency level ANY counts such hints, and its documentation warns about it.",
     report: {
-      says: "Cassandra, with consistency level ANY",
+      description: "Cassandra, with consistency level ANY",
       url: "https://docs.datastax.com/en/cassandra-oss/2.1/cassandra/dml/dml_about_hh_c.html",
     },
     overrides: () => ({
@@ -131,13 +134,14 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
     card: {
       property: "writes-are-kept",
       title: "Two replicas on one disk",
-      harm: "Your item has two replicas, and one disk failure destroys both.",
-      says: "Two owners are down, so server 1 stores A once for itself and once as a hint. It counts that as two replicas, and then its disk fails.",
+      impact: "Your item has two replicas, and one disk failure destroys both.",
+      description:
+        "Two owners are down, so server 1 stores A once for itself and once as a hint. It counts that as two replicas, and then its disk fails.",
     },
   },
   {
     id: "removed-node-keeps-its-keys",
-    says: "A node that's removed from the ring doesn't hand off its keys.",
+    description: "A node that's removed from the ring doesn't hand off its keys.",
     seen: "A common mistake: removing a node without decommissioning it, which would stream its ranges to the others.",
     overrides: ({ timers }) => ({
       timers: {
@@ -152,13 +156,14 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
   },
   {
     id: "empty-disk-not-noticed",
-    says: "A node that returns with an empty disk is assumed to still have everything it acknowledged.",
+    description: "A node that returns with an empty disk is assumed to still have everything it acknowledged.",
     seen: "A common bug: tracking a peer's data by its name alone.",
     overrides: withGossipHandler(({ disks }, peer, { members, disk }) => ({ members, disk: disks.get(peer) ?? disk })),
   },
   {
     id: "views-not-compared",
-    says: "A reply counts toward the quorum even if its sender has a different view of the ring and may no longer own the key.",
+    description:
+      "A reply counts toward the quorum even if its sender has a different view of the ring and may no longer own the key.",
     seen: "A common bug during membership changes: quorums from two different rings may not overlap.",
     overrides: ({ on, replies }) => ({
       on: {
@@ -191,7 +196,7 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
   },
   {
     id: "ring-by-arrival",
-    says: "A received view of the ring replaces the current one, even if it's older.",
+    description: "A received view of the ring replaces the current one, even if it's older.",
     seen: "A common bug in gossip without version numbers.",
     overrides: withGossipHandler((state, _peer, status) => {
       for (const [node, version, present] of status.members) state.members.set(node, { version, present });
@@ -200,7 +205,7 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
   },
   {
     id: "one-copy-is-enough",
-    says: "A write is acknowledged as soon as one replica stores it.",
+    description: "A write is acknowledged as soon as one replica stores it.",
     seen: "W = 1, a common configuration for speed. Section 6.1 describes the risk.",
     config: { write: 1 },
     shows: scene(
@@ -212,13 +217,14 @@ export const consistentHashingBugs: readonly KnownBug<HashingState, Requests, Re
     card: {
       property: "writes-are-kept",
       title: "One replica is enough",
-      harm: "One disk fails, and the item you added is gone.",
-      says: "Server 1 acknowledges A as soon as it has stored it locally. Its disk fails before A reaches another replica.",
+      impact: "One disk fails, and the item you added is gone.",
+      description:
+        "Server 1 acknowledges A as soon as it has stored it locally. Its disk fails before A reaches another replica.",
     },
   },
   {
     id: "carts-not-durable",
-    says: "Writes are acknowledged before they're on disk.",
+    description: "Writes are acknowledged before they're on disk.",
     seen: "A common bug. Section 6.1 gives up some durability this way, but still makes one of the N writes durable.",
     overrides: () => ({ durable: ["members", "disk"] }),
   },

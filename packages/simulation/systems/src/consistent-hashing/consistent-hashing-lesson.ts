@@ -26,17 +26,20 @@ export const consistentHashingLesson = defineLesson<HashingState, Message>({
     {
       at: 0,
       title: "Three owners",
-      says: "Three servers own this cart, and any server can find them by hashing its key onto the ring. A is acknowledged once two of them have it.",
+      description:
+        "Three servers own this cart, and any server can find them by hashing its key onto the ring. A is acknowledged once two of them have it.",
     },
     {
       at: 92,
       title: "Two owners are down",
-      says: "Servers 2 and 3 are down when B is added. The next server on the ring stands in, so there are still two replicas: a sloppy quorum.",
+      description:
+        "Servers 2 and 3 are down when B is added. The next server on the ring stands in, so there are still two replicas: a sloppy quorum.",
     },
     {
       at: 312,
       title: "Hinted handoff",
-      says: "The owners are back. The fallback server hands off the cart, then deletes its copy once every owner has it.",
+      description:
+        "The owners are back. The fallback server hands off the cart, then deletes its copy once every owner has it.",
     },
   ],
   mistakes: toLessonCards(consistentHashingBugs),
@@ -48,8 +51,8 @@ export const consistentHashingLesson = defineLesson<HashingState, Message>({
     );
     const name = getLabel(run.history[lost]!.input);
     return [
-      { says: `${name} is added`, answer: lost },
-      { says: `${name} is gone`, effect: lost },
+      { description: `${name} is added`, answer: lost },
+      { description: `${name} is gone`, effect: lost },
     ];
   },
   looks(history) {

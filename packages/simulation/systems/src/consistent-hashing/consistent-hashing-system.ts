@@ -44,7 +44,8 @@ const defaultConfig: HashingConfig = {
 /** Karger et al.: when membership changes, a key only moves from a departing node or to a new one. */
 export const minimalMovement: Property<HashingState> = {
   id: "little-moves",
-  says: "In any two views of the ring, the nodes they share appear in the same order in a key's preference list, once each.",
+  description:
+    "In any two views of the ring, the nodes they share appear in the same order in a key's preference list, once each.",
   watch() {
     const walks = new Map<number, Map<string, readonly string[]>>();
     return ({ name, state }) => {
@@ -73,7 +74,7 @@ const sampleKeyCount = 16;
 /** Karger et al., section 4: "balance". */
 const keysAreBalanced: Property<HashingState> = {
   id: "keys-are-spread",
-  says: "No view of the ring makes one node the first owner of every key, unless it's the only node.",
+  description: "No view of the ring makes one node the first owner of every key, unless it's the only node.",
   formerWording: keySpreadWording,
   watch() {
     const seen = new Set<number>();
@@ -102,7 +103,8 @@ function parseRead({
 
 const quorumsIntersect: Property<HashingState> = {
   id: "quorums-meet",
-  says: "A value stored by W owners is returned by R owners with the same view of the ring, and no read returns a value that was never written.",
+  description:
+    "A value stored by W owners is returned by R owners with the same view of the ring, and no read returns a value that was never written.",
   judge({ history, nodes }) {
     // An owner that restarts with an empty disk loses its acknowledged writes, so the guarantee doesn't apply.
     const wiped = nodes.some(({ state }) => (state.disk ?? 0) > 0);
@@ -117,7 +119,7 @@ const quorumsIntersect: Property<HashingState> = {
         return {
           verdict: "violated",
           kind: "invented",
-          says: `A read returned ${unwritten}, which was not written.`,
+          message: `A read returned ${unwritten}, which was not written.`,
         };
       }
       if (wiped || read.view === null) continue;
@@ -131,10 +133,10 @@ const quorumsIntersect: Property<HashingState> = {
           !read.items.includes(Number(input)),
       );
       if (missed === -1) continue;
-      const says = `${String(history[missed]!.input)} was put into ${String(get.key)} on ${(history[missed]!.output as string[][])[1]!.join(" ")}; a later read of a quorum returned ${read.items.join(" ") || "nothing"}.`;
-      return { verdict: "violated", kind: "missed", says, operations: [missed, index] };
+      const message = `${String(history[missed]!.input)} was put into ${String(get.key)} on ${(history[missed]!.output as string[][])[1]!.join(" ")}; a later read of a quorum returned ${read.items.join(" ") || "nothing"}.`;
+      return { verdict: "violated", kind: "missed", message, operations: [missed, index] };
     }
-    return { verdict: "holds", says: "Reads return what was written." };
+    return { verdict: "holds", message: "Reads return what was written." };
   },
 };
 
@@ -147,12 +149,12 @@ const findLostWrites = ({ history, nodes }: FinishedRun<HashingState>): readonly
 
 const writesSurvive: Property<HashingState> = {
   id: "writes-are-kept",
-  says: "An acknowledged write is never lost.",
+  description: "An acknowledged write is never lost.",
   judge(run) {
     const [first] = findLostWrites(run);
-    if (first === undefined) return { verdict: "holds", says: "All acknowledged writes are held." };
-    const says = `${String(first.input)} was put into ${String(first.key)} and acknowledged; in the end no node holds it.`;
-    return { verdict: "violated", says, operations: [run.history.indexOf(first)] };
+    if (first === undefined) return { verdict: "holds", message: "All acknowledged writes are held." };
+    const message = `${String(first.input)} was put into ${String(first.key)} and acknowledged; in the end no node holds it.`;
+    return { verdict: "violated", message, operations: [run.history.indexOf(first)] };
   },
 };
 
@@ -172,7 +174,7 @@ const incompleteReads: SystemMetric<HashingState> = {
 
 const cartsDiverge: SystemMetric<HashingState> = {
   label: "time a cart's replicas differ",
-  lasts: () => (_node, nodes) => {
+  duration: () => (_node, nodes) => {
     const carts = new Map<number, readonly number[]>();
     for (const { up, state } of nodes) {
       if (!up) continue;
@@ -192,7 +194,7 @@ const metrics = { lostItems, incompleteReads, cartsDiffer: cartsDiverge };
 /** Section 4.8.1: "an administrator … issues a membership change", and gossip spreads it to all nodes. */
 const membershipChangesPersist: Property<HashingState> = {
   id: "changes-last",
-  says: "An operator's membership change is never reverted, unless the only disk that recorded it is lost.",
+  description: "An operator's membership change is never reverted, unless the only disk that recorded it is lost.",
   formerWording: ringChangesWording,
   watch() {
     const changes = new Map<string, { readonly version: number; readonly present: boolean }>();
@@ -285,14 +287,20 @@ function hasConverged(core: readonly Observed<HashingState>[]): boolean {
 export const correctSystem: CorrectSystem<HashingState, Requests, Replies, HashingConfig> = {
   id: "consistent-hashing",
   title: "Consistent hashing with sloppy quorums and hinted handoff (Dynamo)",
-  says: "Keys are spread over a ring of nodes. Writes go to the first responsive nodes in a key's preference list, fallback nodes hand them off to the owners, and key ranges move when an operator adds or removes nodes.",
+  description:
+    "Keys are spread over a ring of nodes. Writes go to the first responsive nodes in a key's preference list, fallback nodes hand them off to the owners, and key ranges move when an operator adds or removes nodes.",
   leavesOut:
     "Vector clocks: carts are merged by union, and items are never removed. Merkle trees. Disk loss on two nodes. With sloppy quorums, a read can miss a write until it's handed off.",
   source:
     "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007; Karger et al., Consistent Hashing and Random Trees, STOC 1997",
   node: consistentHashing,
   config: defaultConfig,
-  nodes: { default: 5, min: 4, max: 8, says: "The last node is a spare: it holds nothing until the operator adds it." },
+  nodes: {
+    default: 5,
+    min: 4,
+    max: 8,
+    description: "The last node is a spare: it holds nothing until the operator adds it.",
+  },
   clients: 3,
   operations: 7,
   workload: createWorkload,

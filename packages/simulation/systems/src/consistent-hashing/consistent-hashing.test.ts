@@ -142,10 +142,10 @@ describe("the store's properties detect", () => {
 
 describe("regressions", () => {
   it("ignores messages that a node sent before losing its disk (seed 7350)", () => {
-    expect(runSystem(consistentHashingSystem, { seed: 7_350 }).says).toBe("All properties hold.");
+    expect(runSystem(consistentHashingSystem, { seed: 7_350 }).message).toBe("All properties hold.");
   });
 
   it("distinguishes a request from its duplicate after a crash (seed 26837)", () => {
-    expect(runSystem(consistentHashingSystem, { seed: 26_837 }).says).toBe("All properties hold.");
+    expect(runSystem(consistentHashingSystem, { seed: 26_837 }).message).toBe("All properties hold.");
   });
 });

@@ -24,7 +24,7 @@ function useSharedEntry({ record }: CountersState, self: string, nodes: readonly
 export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replies, CountersConfig>[] = [
   {
     id: "merge-adds",
-    says: "Entries are merged by addition, so a message received twice counts twice.",
+    description: "Entries are merged by addition, so a message received twice counts twice.",
     seen: "A common misreading of section 3.1: merge must be idempotent, and addition isn't.",
     overrides: () => ({
       on: {
@@ -47,13 +47,13 @@ export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replie
     card: {
       property: "all-is-counted",
       title: "Merge by adding",
-      harm: "You count more visitors than there were.",
-      says: "The shops add up the counts they receive, so a count that arrives twice is added twice.",
+      impact: "You count more visitors than there were.",
+      description: "The shops add up the counts they receive, so a count that arrives twice is added twice.",
     },
   },
   {
     id: "shared-entry",
-    says: "Two replicas share one entry, so taking the maximum loses one of two concurrent increments.",
+    description: "Two replicas share one entry, so taking the maximum loses one of two concurrent increments.",
     seen: "A common misreading of section 3.1, where each replica has its own entry. It happens when two processes are configured with the same ID.",
     overrides: ({ on }) => ({
       on: {
@@ -77,13 +77,15 @@ export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replie
     card: {
       property: "all-is-counted",
       title: "Two shops share an ID",
-      harm: "Some visitors are never counted.",
-      says: "Shops 1 and 3 count under the same ID during a partition. When it heals, only the larger count survives.",
+      impact: "Some visitors are never counted.",
+      description:
+        "Shops 1 and 3 count under the same ID during a partition. When it heals, only the larger count survives.",
     },
   },
   {
     id: "not-passed-on",
-    says: "A replica only sends its own entry. If it fails permanently after reaching only some of the others, the rest never get its count.",
+    description:
+      "A replica only sends its own entry. If it fails permanently after reaching only some of the others, the rest never get its count.",
     seen: "The “direct mode” of Almeida et al. (JPDC 2018), where received deltas aren't forwarded, but without the full states that must be sent alongside them.",
     overrides: () => ({
       timers: {
@@ -96,7 +98,7 @@ export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replie
   },
   {
     id: "counter-not-durable",
-    says: "Requests are acknowledged before the counter is on disk.",
+    description: "Requests are acknowledged before the counter is on disk.",
     seen: "A common bug: keeping the counter in memory and planning to fetch it from peers after a restart.",
     overrides: () => ({ durable: [] }),
     shows: scene(
@@ -109,23 +111,24 @@ export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replie
     card: {
       property: "reads-within-bounds",
       title: "Counted in memory only",
-      harm: "Visitors who were already counted are gone.",
-      says: "Shop 1 counts a visitor, and its power fails before it syncs with the others. It restarts from zero.",
+      impact: "Visitors who were already counted are gone.",
+      description:
+        "Shop 1 counts a visitor, and its power fails before it syncs with the others. It restarts from zero.",
     },
   },
   {
     id: "told-for-ever",
-    says: "Acknowledgments aren't recorded, so each replica keeps resending everything.",
+    description: "Acknowledgments aren't recorded, so each replica keeps resending everything.",
     seen: "A common bug: a delta buffer that's never emptied.",
     overrides: () => ({ replies: { merged: () => undefined } }),
     shows: scene({ nodes: 2, calm: true, shown: [0, 1_500] }, call(10, "c1 increment n1")),
   },
   {
     id: "counts-copies",
-    says: "If the network duplicates a request, it's counted twice.",
+    description: "If the network duplicates a request, it's counted twice.",
     seen: "A common bug: assuming that increments are idempotent because merges are.",
     report: {
-      says: "ElasticInbox, which counts with Cassandra, issue 20",
+      description: "ElasticInbox, which counts with Cassandra, issue 20",
       url: "https://github.com/elasticinbox/elasticinbox-java/issues/20",
     },
     overrides: ({ on }) => ({
@@ -149,13 +152,13 @@ export const crdtCountersBugs: readonly KnownBug<CountersState, Requests, Replie
     card: {
       property: "reads-within-bounds",
       title: "One visitor, counted twice",
-      harm: "One visitor comes, and you count two.",
-      says: "The network delivers the same request twice. Shop 1 counts a visitor each time.",
+      impact: "One visitor comes, and you count two.",
+      description: "The network delivers the same request twice. Shop 1 counts a visitor each time.",
     },
   },
   {
     id: "drops-unknown-fields",
-    says: "Version 1 drops the vector it doesn't recognize, but acknowledges it as merged.",
+    description: "Version 1 drops the vector it doesn't recognize, but acknowledges it as merged.",
     seen: "A known pitfall of rolling upgrades: Protocol Buffers 3.0 to 3.4 dropped unknown fields when parsing a message. Version 3.5 preserves them again.",
     overrides: ({ name, on }) => ({
       on: {

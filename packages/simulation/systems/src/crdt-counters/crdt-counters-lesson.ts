@@ -26,17 +26,19 @@ export const crdtCountersLesson = defineLesson<CountersState, Body>({
     {
       at: 0,
       title: "Each shop counts its own visitors",
-      says: "Shop 1 counts a visitor in its own entry. Later it sends the others its total, not the increment.",
+      description: "Shop 1 counts a visitor in its own entry. Later it sends the others its total, not the increment.",
     },
     {
       at: 92,
       title: "A partition",
-      says: "The shops can't reach each other but keep counting. Each has its own current count and stale counts for the others.",
+      description:
+        "The shops can't reach each other but keep counting. Each has its own current count and stale counts for the others.",
     },
     {
       at: 192,
       title: "Merge by maximum",
-      says: "The shops exchange counts. Of two counts for the same shop, the larger is newer, so merging is idempotent: duplicates are harmless.",
+      description:
+        "The shops exchange counts. Of two counts for the same shop, the larger is newer, so merging is idempotent: duplicates are harmless.",
     },
   ],
   mistakes: toLessonCards(crdtCountersBugs),
@@ -44,13 +46,13 @@ export const crdtCountersLesson = defineLesson<CountersState, Body>({
     const expected = run.history.reduce((sum, { f, input }) => (f === "increment" ? sum + Number(input) : sum), 0);
     const counted = sumCounts(run.nodes[0]!.state as CountersState);
     return [
-      { says: `${expected} visited`, node: 0 },
-      { says: `${counted} counted`, node: 0 },
+      { description: `${expected} visited`, node: 0 },
+      { description: `${counted} counted`, node: 0 },
     ];
   },
   looks: () => ({
     node: (state) => ({
-      says: `${sumCounts(state)} total`,
+      description: `${sumCounts(state)} total`,
       items: listCounts(state).map(([replica, count]) => ({ text: String(count), tone: Number(replica.slice(1)) })),
     }),
     message: ({ type }) => (type === "merge" ? { text: "my counts" } : undefined),

@@ -224,7 +224,8 @@ const computeBounds = (history: History, f: string): readonly [number, number] =
 
 const allUpdatesCounted: Property<CountersState> = {
   id: "all-is-counted",
-  says: "Eventually, every replica has counted all acknowledged requests. It may also count requests that got no response, but nothing else.",
+  description:
+    "Eventually, every replica has counted all acknowledged requests. It may also count requests that got no response, but nothing else.",
   judge({ history, nodes }) {
     const settled = nodes.every(({ up }) => up) && new Set(nodes.map(({ state }) => computeDigest(state))).size === 1;
     for (const f of ["increment", "decrement"]) {
@@ -232,11 +233,11 @@ const allUpdatesCounted: Property<CountersState> = {
       for (const { name, state } of nodes) {
         const counted = sum(state, `${f}s`);
         if ((!settled || counted >= min) && counted <= max) continue;
-        const says = `${name} has counted ${f}s of ${counted}; acknowledged are ${min}, asked for were ${max}.`;
-        return { verdict: "violated", kind: counted > max ? "too much" : "too little", says };
+        const message = `${name} has counted ${f}s of ${counted}; acknowledged are ${min}, asked for were ${max}.`;
+        return { verdict: "violated", kind: counted > max ? "too much" : "too little", message };
       }
     }
-    return { verdict: "holds", says: "Everything was counted once." };
+    return { verdict: "holds", message: "Everything was counted once." };
   },
 };
 
@@ -254,7 +255,7 @@ const wrongTotals: SystemMetric<CountersState> = {
 
 const readsAreWithinBounds: Property<CountersState> = {
   id: "reads-within-bounds",
-  says: "A read includes everything its replica acknowledged earlier, and nothing that was requested later.",
+  description: "A read includes everything its replica acknowledged earlier, and nothing that was requested later.",
   judge({ history }) {
     for (const [index, read] of history.entries()) {
       if (read.f !== "read" || !Array.isArray(read.output)) continue;
@@ -270,10 +271,10 @@ const readsAreWithinBounds: Property<CountersState> = {
       const min = computeMinTotal("increment") - (version === 1 ? 0 : computeMaxTotal("decrement"));
       const max = computeMaxTotal("increment") - (version === 1 ? 0 : computeMinTotal("decrement"));
       if (value! >= min && value! <= max) continue;
-      const says = `A read returned ${value}; possible was ${min} to ${max}.`;
-      return { verdict: "violated", says, operations: [index] };
+      const message = `A read returned ${value}; possible was ${min} to ${max}.`;
+      return { verdict: "violated", message, operations: [index] };
     }
-    return { verdict: "holds", says: "All reads are within their bounds." };
+    return { verdict: "holds", message: "All reads are within their bounds." };
   },
 };
 
@@ -310,7 +311,8 @@ function createWorkload(size: WorkloadSize): Workload<CountersRequest, CountersR
 export const correctSystem: CorrectSystem<State, Requests, Replies, CountersConfig> = {
   id: "crdt-counters",
   title: "Counters without coordination (G-Counter, PN-Counter)",
-  says: "Each replica counts in its own entry and merges the other entries by taking the maximum. The cluster can be upgraded from version 1 (increments only) to version 2 (with decrements).",
+  description:
+    "Each replica counts in its own entry and merges the other entries by taking the maximum. The cluster can be upgraded from version 1 (increments only) to version 2 (with decrements).",
   leavesOut:
     "Replicas don't join or leave, and vectors don't shrink. If a replica loses its disk, its unreplicated updates are lost.",
   source:

@@ -9,7 +9,7 @@ type GossipBug = KnownBug<GossipBroadcastState, Requests, Replies, GossipBroadca
 export const gossipBroadcastBugs: readonly GossipBug[] = [
   {
     id: "starts-twice",
-    says: "A node starts its timers twice, so it gossips and runs anti-entropy twice as often from then on.",
+    description: "A node starts its timers twice, so it gossips and runs anti-entropy twice as often from then on.",
     seen: "A common bug: rescheduling a periodic task without canceling the old one.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -22,22 +22,27 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "rumours-without-anti-entropy",
-    says: "There's no anti-entropy, so a rumor that dies out or is lost early never reaches the remaining nodes.",
+    description:
+      "There's no anti-entropy, so a rumor that dies out or is lost early never reaches the remaining nodes.",
     seen: "The paper warns about this (sections 1.4 and 1.5): rumor mongering leaves a residue and needs a backup.",
-    report: { says: "Omnia Protocol, pull request 320", url: "https://github.com/Willow7737/omnia-protocol/pull/320" },
+    report: {
+      description: "Omnia Protocol, pull request 320",
+      url: "https://github.com/Willow7737/omnia-protocol/pull/320",
+    },
     config: { interest: 1 },
     overrides: () => ({ start: scheduleRumors }),
     shows: scene({ nodes: 8, settles: 4_000, shown: [0, 220] }, call(20, "c1 broadcast n1")),
     card: {
       property: "recovers",
       title: "No anti-entropy",
-      harm: "Some servers never get the update.",
-      says: "The servers that have A stop spreading it before it reaches servers 2 and 8. Without anti-entropy, those two never get it.",
+      impact: "Some servers never get the update.",
+      description:
+        "The servers that have A stop spreading it before it reaches servers 2 and 8. Without anti-entropy, those two never get it.",
     },
   },
   {
     id: "digest-is-a-count",
-    says: "Two nodes with the same message count assume they have the same messages.",
+    description: "Two nodes with the same message count assume they have the same messages.",
     seen: "A common shortcut for the digest; the paper compares checksums and recent updates instead (section 1.3).",
     overrides: ({ on }) => ({
       on: {
@@ -49,7 +54,7 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "anti-entropy-only-pushes",
-    says: "A node that starts anti-entropy pushes what its peer is missing, but doesn't pull.",
+    description: "A node that starts anti-entropy pushes what its peer is missing, but doesn't pull.",
     seen: "Section 1.3 compares push, pull, and push-pull. With push alone, a node that starts every exchange learns nothing.",
     overrides: ({ replies }) => ({
       replies: {
@@ -62,7 +67,7 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "anti-entropy-only-pulls",
-    says: "A node that starts anti-entropy pulls what it's missing, but doesn't push.",
+    description: "A node that starts anti-entropy pulls what it's missing, but doesn't push.",
     seen: "The other half of the same bug: with pull alone, a node that never starts an exchange learns nothing.",
     overrides: ({ replies }) => ({
       replies: {
@@ -75,7 +80,7 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "answers-not-checked",
-    says: "A message from anti-entropy is delivered even if a rumor or another reply has already delivered it.",
+    description: "A message from anti-entropy is delivered even if a rumor or another reply has already delivered it.",
     seen: "A common bug: check-then-act with a network round trip in between.",
     overrides: ({ replies }) => ({
       on: {
@@ -95,19 +100,21 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
     card: {
       property: "delivered-once",
       title: "Received twice, delivered twice",
-      harm: "You get the same update twice.",
-      says: "Server 6 asks a peer what it missed, and meanwhile receives A as a rumor. Then the reply arrives, and A is delivered again.",
+      impact: "You get the same update twice.",
+      description:
+        "Server 6 asks a peer what it missed, and meanwhile receives A as a rumor. Then the reply arrives, and A is delivered again.",
     },
   },
   {
     id: "feedback-ignored",
-    says: "A node doesn't count the peers that already knew a rumor, so it spreads the rumor forever.",
+    description: "A node doesn't count the peers that already knew a rumor, so it spreads the rumor forever.",
     seen: "Section 1.4 relies on nodes losing interest. Without that, rumors flood the network forever.",
     overrides: () => ({ replies: { told: () => undefined } }),
   },
   {
     id: "delivers-before-it-looks",
-    says: "A node stores a rumor before checking whether it's new, so no rumor ever is. Rumors die out before they reach every node.",
+    description:
+      "A node stores a rumor before checking whether it's new, so no rumor ever is. Rumors die out before they reach every node.",
     seen: "A common bug: two steps in the wrong order.",
     overrides: ({ on }) => ({
       on: {
@@ -126,7 +133,8 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "copies-not-answered",
-    says: "A duplicate client message is ignored without an acknowledgment. If the first acknowledgment was lost, the client never gets one.",
+    description:
+      "A duplicate client message is ignored without an acknowledgment. If the first acknowledgment was lost, the client never gets one.",
     seen: "A common bug: a duplicate must not take effect again, but it still needs a reply.",
     overrides: ({ on }) => ({
       on: {
@@ -145,7 +153,7 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
   },
   {
     id: "deliveries-not-on-disk",
-    says: "A message is acknowledged before it's on disk, so after a crash it's lost or delivered again.",
+    description: "A message is acknowledged before it's on disk, so after a crash it's lost or delivered again.",
     seen: "A common bug: acknowledging data that isn't durable.",
     overrides: () => ({ durable: [] }),
     shows: scene(
@@ -157,8 +165,8 @@ export const gossipBroadcastBugs: readonly GossipBug[] = [
     card: {
       property: "acknowledged-delivered",
       title: "Stored in memory only",
-      harm: "Your update was acknowledged, but nobody has it.",
-      says: "Server 5 accepts B and acknowledges it. It crashes before gossiping B, and restarts with nothing.",
+      impact: "Your update was acknowledged, but nobody has it.",
+      description: "Server 5 accepts B and acknowledges it. It crashes before gossiping B, and restarts with nothing.",
     },
   },
 ];

@@ -22,27 +22,29 @@ export const gossipBroadcastLesson = defineLesson<GossipBroadcastState, Message>
     {
       at: 0,
       title: "A new rumor",
-      says: "Server 1 has an update, A. It sends A to one random peer, then another.",
+      description: "Server 1 has an update, A. It sends A to one random peer, then another.",
     },
     {
       at: 60,
       title: "The rumor spreads",
-      says: "Every server that receives A passes it on. The more servers have it, the faster it spreads.",
+      description: "Every server that receives A passes it on. The more servers have it, the faster it spreads.",
     },
     {
       at: 96,
       title: "Old news",
-      says: "A server stops spreading A after meeting several peers that already have it, or the messages would never end. The last server gets A when it compares state with a peer.",
+      description:
+        "A server stops spreading A after meeting several peers that already have it, or the messages would never end. The last server gets A when it compares state with a peer.",
     },
     {
       at: 232,
       title: "A server is down",
-      says: "Server 7 is down while B spreads. By the time it's back, nobody is gossiping about B anymore.",
+      description: "Server 7 is down while B spreads. By the time it's back, nobody is gossiping about B anymore.",
     },
     {
       at: 412,
       title: "Anti-entropy",
-      says: "Pairs of servers periodically compare everything they have. That's how server 7 gets B, however long it was down.",
+      description:
+        "Pairs of servers periodically compare everything they have. That's how server 7 gets B, however long it was down.",
     },
   ],
   mistakes: toLessonCards(gossipBroadcastBugs),
@@ -55,8 +57,8 @@ export const gossipBroadcastLesson = defineLesson<GossipBroadcastState, Message>
     if (duplicateNode >= 0) {
       const log = logs[duplicateNode]!;
       return [
-        { says: `news: ${log[0]!}`, answer: 0 },
-        { says: `shows ${log.join(", ")}`, node: duplicateNode, who: "server" },
+        { description: `news: ${log[0]!}`, answer: 0 },
+        { description: `shows ${log.join(", ")}`, node: duplicateNode, who: "server" },
       ];
     }
     for (const [answer, { f, input }] of run.history.entries()) {
@@ -64,15 +66,15 @@ export const gossipBroadcastLesson = defineLesson<GossipBroadcastState, Message>
       const missingNode = logs.findLastIndex((log) => !log.includes(rumor));
       if (rumor !== "" && missingNode >= 0 && logs.some((log) => log.includes(rumor)))
         return [
-          { says: `news: ${rumor}`, answer },
-          { says: `never gets ${rumor}`, node: missingNode, who: "server" },
+          { description: `news: ${rumor}`, answer },
+          { description: `never gets ${rumor}`, node: missingNode, who: "server" },
         ];
     }
     const last = run.history.length - 1;
     const rumor = getLabel(run.history[last]!.input);
     return [
-      { says: `news: ${rumor}`, answer: last },
-      { says: `nobody knows ${rumor}`, effect: last },
+      { description: `news: ${rumor}`, answer: last },
+      { description: `nobody knows ${rumor}`, effect: last },
     ];
   },
   looks(history) {

@@ -170,7 +170,8 @@ const exchangeWindow = 20;
 /** Section 1.3: both sides pay for an exchange, so the operator sets how often they happen. */
 const antiEntropyRespectsInterval: Property<GossipBroadcastState> = {
   id: "as-often-as-planned",
-  says: "Over time, a node runs anti-entropy no more often than its interval allows, since each exchange costs its peers work.",
+  description:
+    "Over time, a node runs anti-entropy no more often than its interval allows, since each exchange costs its peers work.",
   formerWording: antiEntropyRateWording,
   watch() {
     const startTimes = new Map<string, readonly Microseconds[]>();
@@ -194,7 +195,8 @@ const broadcasts = 6;
 export const correctSystem: CorrectSystem<State, Requests, Replies, GossipBroadcastConfig> = {
   id: "gossip-broadcast",
   title: "Gossip broadcast with anti-entropy",
-  says: "Nodes spread new messages as rumors to random peers, and periodically compare state (anti-entropy). Every acknowledged message reaches every node.",
+  description:
+    "Nodes spread new messages as rumors to random peers, and periodically compare state (anti-entropy). Every acknowledged message reaches every node.",
   leavesOut:
     "Direct mail, deletion with death certificates, and choosing peers by distance, all of which the paper covers. Logs aren't truncated.",
   source: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987",

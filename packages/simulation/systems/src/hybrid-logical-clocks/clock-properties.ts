@@ -54,7 +54,7 @@ function checkEachEvent(check: EventCheck): Watcher {
 /** Theorem 1: e hb f ⇒ (l.e, c.e) < (l.f, c.f). */
 export const causesComeFirst = {
   id: "causes-come-first",
-  says: "An event's timestamp is later than those of all events that happened before it.",
+  description: "An event's timestamp is later than those of all events that happened before it.",
   formerWording: causalOrderWording,
   watch: () =>
     checkEachEvent((event, predecessors) => {
@@ -79,7 +79,7 @@ export const causesComeFirst = {
 export const tracksMaxClock: Property<HybridLogicalClocksState> = {
   id: "largest-clock-known",
   kind: "step",
-  says: "l is the largest clock reading of the event and all events that happened before it.",
+  description: "l is the largest clock reading of the event and all events that happened before it.",
   formerWording: largestClockWording,
   watch: () =>
     checkEachEvent((event, predecessors) => {
@@ -97,7 +97,7 @@ export const tracksMaxClock: Property<HybridLogicalClocksState> = {
 export const counterMatchesCausalChain: Property<HybridLogicalClocksState> = {
   id: "counter-is-the-chain",
   kind: "step",
-  says: "c is 0 when l has advanced, and otherwise one more than the largest c directly before it at that l.",
+  description: "c is 0 when l has advanced, and otherwise one more than the largest c directly before it at that l.",
   formerWording: clockCounterWording,
   watch: () =>
     checkEachEvent(({ id, stamp }, predecessors) => {
@@ -116,7 +116,8 @@ export const counterMatchesCausalChain: Property<HybridLogicalClocksState> = {
 /** The paper's motivation: a wall-clock time is enough to query everything that happened up to then. */
 export const staysNearWallClock: Property<HybridLogicalClocksState> = {
   id: "near-the-time-of-day",
-  says: "A response is timestamped no earlier than its node's wall clock, and no later than any clock has shown.",
+  description:
+    "A response is timestamped no earlier than its node's wall clock, and no later than any clock has shown.",
   formerWording: clockBoundsWording,
   watch() {
     let latest = 0;
@@ -147,7 +148,7 @@ export const staysNearWallClock: Property<HybridLogicalClocksState> = {
 /** The ordering guarantee that clients can observe. */
 export const responsesInOrder: Property<HybridLogicalClocksState> = {
   id: "answers-in-order",
-  says: "If a call to a node returned before another call began, its timestamp is earlier.",
+  description: "If a call to a node returned before another call began, its timestamp is earlier.",
   judge({ history }) {
     const completed = history.flatMap(({ key, output, called, returned, outcome }, index) =>
       outcome === "ok" && Array.isArray(output)
@@ -171,6 +172,6 @@ export const responsesInOrder: Property<HybridLogicalClocksState> = {
         return { verdict: "violated", ...violation, operations: [earlier.index, later.index] };
       }
     }
-    return { verdict: "holds", says: `${completed.length} responses are in order.` };
+    return { verdict: "holds", message: `${completed.length} responses are in order.` };
   },
 };

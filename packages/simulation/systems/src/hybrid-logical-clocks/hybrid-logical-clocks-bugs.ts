@@ -27,7 +27,7 @@ const causalExchange = scene(
 export const hybridLogicalClocksBugs: readonly ClockBug[] = [
   {
     id: "physical-time-alone",
-    says: "The timestamp is the node's clock reading, and the counter only breaks ties.",
+    description: "The timestamp is the node's clock reading, and the counter only breaks ties.",
     seen: "A common bug: ordering by NTP timestamps, which can put an effect before its cause.",
     overrides: withClockRules({
       localEvent: (now, pt) => ({ l: pt, c: pt === now.l ? now.c + 1 : 0 }),
@@ -37,13 +37,14 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
     card: {
       property: "causes-come-first",
       title: "Trust the clock",
-      harm: "The reply appears before the question.",
-      says: "Server 2 timestamps its reply with its own clock. Sorted by timestamp, the reply comes first.",
+      impact: "The reply appears before the question.",
+      description: "Server 2 timestamps its reply with its own clock. Sorted by timestamp, the reply comes first.",
     },
   },
   {
     id: "naive-rule",
-    says: "Whenever the logical clock is ahead, it advances by one like a Lamport clock, so it drifts from physical time without bound.",
+    description:
+      "Whenever the logical clock is ahead, it advances by one like a Lamport clock, so it drifts from physical time without bound.",
     seen: "The paper's first attempt, its “naive” algorithm, which it presents with a counterexample.",
     overrides: withClockRules({
       localEvent: (now, pt) => ({ l: Math.max(now.l + 1, pt), c: 0 }),
@@ -60,21 +61,22 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
   },
   {
     id: "timestamps-of-messages-ignored",
-    says: "A node ignores the timestamps of received messages.",
+    description: "A node ignores the timestamps of received messages.",
     seen: "A common bug: implementing the send rule without the receive rule.",
-    report: { says: "NodeDB, issue 264", url: "https://github.com/NodeDB-Lab/nodedb/issues/264" },
+    report: { description: "NodeDB, issue 264", url: "https://github.com/NodeDB-Lab/nodedb/issues/264" },
     overrides: withClockRules({ receiveEvent: (now, _m, pt) => timestampLocalEvent(now, pt) }),
     shows: causalExchange,
     card: {
       property: "causes-come-first",
       title: "Ignore received timestamps",
-      harm: "You sort by time, and the reply comes first.",
-      says: "The question arrives with its timestamp, but server 2 ignores it. Its own clock is slow, so the reply gets an earlier timestamp.",
+      impact: "You sort by time, and the reply comes first.",
+      description:
+        "The question arrives with its timestamp, but server 2 ignores it. Its own clock is slow, so the reply gets an earlier timestamp.",
     },
   },
   {
     id: "counter-of-message-ignored",
-    says: "If the node's l equals the received l, only the node's own counter is incremented.",
+    description: "If the node's l equals the received l, only the node's own counter is incremented.",
     seen: "A common bug in the first of the receive rule's four cases, which takes the larger of the two counters.",
     overrides: withClockRules({
       receiveEvent: (now, m, pt) => receiveEvent(now, m.l === now.l ? now : m, pt),
@@ -82,7 +84,8 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
   },
   {
     id: "counter-never-reset",
-    says: "The counter only ever increments. It isn't reset when physical time advances, and it ignores a later timestamp's counter.",
+    description:
+      "The counter only ever increments. It isn't reset when physical time advances, and it ignores a later timestamp's counter.",
     seen: "A common bug: omitting the “else c := 0” in figure 5.",
     overrides: withClockRules({
       localEvent: (now, pt) => ({ l: Math.max(now.l, pt), c: now.c + 1 }),
@@ -94,7 +97,7 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
   },
   {
     id: "clock-read-once",
-    says: "A node reads its clock only once, at its first event, so timestamps fall behind wall-clock time.",
+    description: "A node reads its clock only once, at its first event, so timestamps fall behind wall-clock time.",
     seen: "A common bug: caching the time in a variable to save a call.",
     overrides: withClockRules({ physicalTime: ({ last }, ctx) => last.pt || ctx.now() }),
     // An event 200 ms later gets the same time.
@@ -102,9 +105,13 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
   },
   {
     id: "timestamp-not-on-disk",
-    says: "After a crash, a node restarts from its physical clock, which may be behind timestamps it has already issued.",
+    description:
+      "After a crash, a node restarts from its physical clock, which may be behind timestamps it has already issued.",
     seen: "A common bug: the rules don't cover crashes, but real nodes restart and real clocks step backward.",
-    report: { says: "CockroachDB, pull request 23744", url: "https://github.com/cockroachdb/cockroach/pull/23744" },
+    report: {
+      description: "CockroachDB, pull request 23744",
+      url: "https://github.com/cockroachdb/cockroach/pull/23744",
+    },
     overrides: () => ({ durable: [] }),
     shows: scene(
       { nodes: 3, shown: [110, 260] },
@@ -117,8 +124,9 @@ export const hybridLogicalClocksBugs: readonly ClockBug[] = [
     card: {
       property: "answers-in-order",
       title: "The last timestamp isn't durable",
-      harm: "A later event gets an earlier timestamp.",
-      says: "Server 2 restarts after issuing timestamp 124. It goes back to its own slow clock and issues an earlier timestamp.",
+      impact: "A later event gets an earlier timestamp.",
+      description:
+        "Server 2 restarts after issuing timestamp 124. It goes back to its own slow clock and issues an earlier timestamp.",
     },
   },
 ];

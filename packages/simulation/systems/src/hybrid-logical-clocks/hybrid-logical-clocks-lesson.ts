@@ -25,17 +25,20 @@ export const hybridLogicalClocksLesson = defineLesson<HybridLogicalClocksState, 
     {
       at: 110,
       title: "A question",
-      says: "Server 1 timestamps its question 124 and sends it to the others. Server 2's clock is slow and reads 50.",
+      description:
+        "Server 1 timestamps its question 124 and sends it to the others. Server 2's clock is slow and reads 50.",
     },
     {
       at: 152,
       title: "A reply",
-      says: "Server 2 replies when its clock reads 83. It has seen 124, so it continues from there, and the reply gets a later timestamp than the question.",
+      description:
+        "Server 2 replies when its clock reads 83. It has seen 124, so it continues from there, and the reply gets a later timestamp than the question.",
     },
     {
       at: 252,
       title: "Time catches up",
-      says: "Server 2's physical clock has now passed 124, so its timestamps follow that clock again. This keeps the counter small.",
+      description:
+        "Server 2's physical clock has now passed 124, so its timestamps follow that clock again. This keeps the counter small.",
     },
   ],
   mistakes: toLessonCards(hybridLogicalClocksBugs),
@@ -43,7 +46,7 @@ export const hybridLogicalClocksLesson = defineLesson<HybridLogicalClocksState, 
     const labels = run.history.length > 2 ? ["", "first", "then"] : ["question", "answer"];
     return run.history.flatMap(({ output }, answer) => {
       const [l, c] = output as readonly [number, number];
-      return labels[answer] === "" ? [] : [{ says: `${labels[answer]!}: ${format(l, c)}`, answer }];
+      return labels[answer] === "" ? [] : [{ description: `${labels[answer]!}: ${format(l, c)}`, answer }];
     });
   },
   looks: () => ({
@@ -51,7 +54,7 @@ export const hybridLogicalClocksLesson = defineLesson<HybridLogicalClocksState, 
       last.stamp.l === 0
         ? {}
         : {
-            says: `clock read ${format(last.pt, 0)}`,
+            description: `clock read ${format(last.pt, 0)}`,
             items: [{ text: format(last.stamp.l, last.stamp.c), tone: last.cause === null ? 2 : 1 }],
           },
     message: ({ type, stamp }) => (type === "tell" ? { text: format(stamp!.l, stamp!.c), tone: 1 } : undefined),

@@ -124,7 +124,8 @@ function createWorkload(size: WorkloadSize): Workload<ClockRequest, ClockReply> 
 export const correctSystem: CorrectSystem<State, Requests, ClockReply, object> = {
   id: "hybrid-logical-clocks",
   title: "Hybrid logical clocks",
-  says: "Timestamps have a physical and a logical part. An effect always has a later timestamp than its cause, whatever the clocks do, and the physical part is the highest known clock reading.",
+  description:
+    "Timestamps have a physical and a logical part. An effect always has a later timestamp than its cause, whatever the clocks do, and the physical part is the highest known clock reading.",
   leavesOut: "The compact 64-bit encoding, and rejecting messages whose timestamps are too far ahead.",
   source: "Kulkarni, Demirbas, Madappa, Avva, Leone, Logical Physical Clocks, OPODIS 2014",
   node: hybridLogicalClocks,

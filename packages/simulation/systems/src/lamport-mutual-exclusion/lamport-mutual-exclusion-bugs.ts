@@ -64,7 +64,7 @@ const withEntryRule = (
 export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
   {
     id: "no-tie-break",
-    says: "Timestamp ties aren't broken by process ID, so two processes each think they're first.",
+    description: "Timestamp ties aren't broken by process ID, so two processes each think they're first.",
     seen: "A common misreading of the paper: the clocks alone give a partial order, and “⇒” also needs an order on processes.",
     overrides: withEntryRule(
       ({ time }, others, { latest }) =>
@@ -79,13 +79,14 @@ export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
     card: {
       property: "numbers-differ",
       title: "No tiebreaker",
-      harm: "Two people get the same page number.",
-      says: "Both requests have timestamp 1, and each server thinks its own comes first. Both print at once.",
+      impact: "Two people get the same page number.",
+      description: "Both requests have timestamp 1, and each server thinks its own comes first. Both print at once.",
     },
   },
   {
     id: "head-of-own-queue-suffices",
-    says: "A process enters when its request is first in its own queue, without waiting for a later message from every other process.",
+    description:
+      "A process enters when its request is first in its own queue, without waiting for a later message from every other process.",
     seen: "A common misreading of rule 5: condition (i) without condition (ii).",
     overrides: withEntryRule(({ time, node }, others) =>
       others.every((other) => time < other.time || (time === other.time && node < other.node)),
@@ -94,19 +95,21 @@ export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
     card: {
       property: "numbers-differ",
       title: "First in my own queue",
-      harm: "Two people print at once and get the same page number.",
-      says: "Servers 1 and 3 make concurrent requests. Each is first in its own queue and prints before hearing from the other.",
+      impact: "Two people print at once and get the same page number.",
+      description:
+        "Servers 1 and 3 make concurrent requests. Each is first in its own queue and prints before hearing from the other.",
     },
   },
   {
     id: "clock-not-advanced-on-receipt",
-    says: "A process doesn't advance its clock past received timestamps.",
+    description: "A process doesn't advance its clock past received timestamps.",
     seen: "A common bug in exercises based on the paper: rule IR1 without IR2 (b).",
     overrides: withReceiver(handlePayload),
   },
   {
     id: "receipt-at-the-time-of-sending",
-    says: "A process sets its clock to a received timestamp instead of past it, so the send and the receive have the same time.",
+    description:
+      "A process sets its clock to a received timestamp instead of past it, so the send and the receive have the same time.",
     seen: "The Status messenger removed the increment (status-im/status-legacy, pull request 7535, 2019). That's enough to order messages, but it isn't what the paper requires.",
     overrides: withReceiver((state, src, payload, ctx) => {
       state.process.clock = Math.max(state.process.clock, payload.time);
@@ -115,7 +118,7 @@ export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
   },
   {
     id: "release-before-the-end",
-    says: "The release is sent on entering the critical section instead of on leaving it.",
+    description: "The release is sent on entering the critical section instead of on leaving it.",
     seen: "A common misreading of rule 3, and the same bug as unlocking before the write is done.",
     overrides: afterEach((state, wasInside, ctx) => {
       const { inSection, value } = state.process;
@@ -124,7 +127,8 @@ export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
   },
   {
     id: "links-without-order",
-    says: "Messages are handled in arrival order instead of send order, so an acknowledgment can overtake a request.",
+    description:
+      "Messages are handled in arrival order instead of send order, so an acknowledgment can overtake a request.",
     seen: "The paper requires FIFO channels: messages between two processes are received in the order they were sent.",
     overrides: withReceiver(receive, acceptOutOfOrder),
     shows: scene(
@@ -136,19 +140,20 @@ export const lamportMutualExclusionBugs: readonly ExclusionBug[] = [
     card: {
       property: "numbers-differ",
       title: "Messages can be reordered",
-      harm: "A message arrives late, and two people get the same page number.",
-      says: "Server 1's request is delayed, and its later “ok” arrives first. Server 3 concludes that nobody is ahead of it.",
+      impact: "A message arrives late, and two people get the same page number.",
+      description:
+        "Server 1's request is delayed, and its later “ok” arrives first. Server 3 concludes that nobody is ahead of it.",
     },
   },
   {
     id: "process-forgets-in-a-crash",
-    says: "Nothing is written to disk, so after a crash a process restarts with clock 0 and an empty queue.",
+    description: "Nothing is written to disk, so after a crash a process restarts with clock 0 and an empty queue.",
     seen: "The paper assumes that processes don't fail, and says that one failure halts the system. Restarting without state is worse.",
     overrides: () => ({ durable: [] }),
   },
   {
     id: "request-carried-out-twice",
-    says: "If the network duplicates a client's request, the process enters the critical section twice.",
+    description: "If the network duplicates a client's request, the process enters the critical section twice.",
     seen: "A common bug when at-least-once delivery meets an increment.",
     overrides: ({ on }) => ({
       on: {

@@ -18,22 +18,26 @@ export const lamportMutualExclusionLesson = defineLesson<MutualExclusionState, M
     {
       at: 0,
       title: "Concurrent requests",
-      says: "Servers 1 and 3 want to print at once, and no physical clock can tell who was first. Each gives its request a logical timestamp and broadcasts it.",
+      description:
+        "Servers 1 and 3 want to print at once, and no physical clock can tell who was first. Each gives its request a logical timestamp and broadcasts it.",
     },
     {
       at: 26,
       title: "One total order",
-      says: "Every server sorts the requests the same way: by timestamp, with ties broken by server ID. No coordinator is needed.",
+      description:
+        "Every server sorts the requests the same way: by timestamp, with ties broken by server ID. No coordinator is needed.",
     },
     {
       at: 35,
       title: "The critical section",
-      says: "Server 1 prints once it's first in its queue and has a later timestamp from every other server. After that, no earlier request can arrive.",
+      description:
+        "Server 1 prints once it's first in its queue and has a later timestamp from every other server. After that, no earlier request can arrive.",
     },
     {
       at: 43,
       title: "Release",
-      says: "Server 1 broadcasts a release, and every server removes its request from the queue. Now server 3 is first.",
+      description:
+        "Server 1 broadcasts a release, and every server removes its request from the queue. Now server 3 is first.",
     },
   ],
   mistakes: toLessonCards(lamportMutualExclusionBugs),
@@ -41,7 +45,7 @@ export const lamportMutualExclusionLesson = defineLesson<MutualExclusionState, M
     node({ process }) {
       const queue = process.queue.toSorted((a, b) => a.time - b.time || (a.node < b.node ? -1 : 1));
       return {
-        ...(process.inSection ? { leads: true, says: "printing" } : { says: `clock ${process.clock}` }),
+        ...(process.inSection ? { leads: true, description: "printing" } : { description: `clock ${process.clock}` }),
         ...(process.own !== null && !process.inSection ? { waits: true } : {}),
         tone: process.own === null ? 0 : 1 + Number(process.own.node.slice(1)),
         items: queue.map(({ time, node }) => ({

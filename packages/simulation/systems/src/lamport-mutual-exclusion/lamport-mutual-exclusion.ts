@@ -227,7 +227,7 @@ function scheduleResend(state: State, ctx: Ctx): void {
 
 const mutualExclusion: Property<MutualExclusionState> = {
   id: "one-at-a-time",
-  says: "No two processes are in the critical section at once (condition I).",
+  description: "No two processes are in the critical section at once (condition I).",
   formerWording: mutualExclusionWording,
   watch: () => (node, nodes) => {
     if (!node.state.process.inSection) return undefined;
@@ -238,7 +238,7 @@ const mutualExclusion: Property<MutualExclusionState> = {
 
 const grantedInOrder: Property<MutualExclusionState> = {
   id: "granted-in-order",
-  says: "Requests are granted in the order they were made: by timestamp, then by process (condition II).",
+  description: "Requests are granted in the order they were made: by timestamp, then by process (condition II).",
   formerWording: grantOrderWording,
   watch() {
     let last: Request | undefined;
@@ -262,7 +262,8 @@ const grantedInOrder: Property<MutualExclusionState> = {
 const receiveFollowsSend: Property<MutualExclusionState> = {
   id: "receipt-is-later",
   kind: "step",
-  says: "A process's clock is ahead of every timestamp it has received, so a receive is later than its send (clock condition).",
+  description:
+    "A process's clock is ahead of every timestamp it has received, so a receive is later than its send (clock condition).",
   watch:
     () =>
     ({ name, state: { process } }) => {
@@ -276,7 +277,8 @@ const receiveFollowsSend: Property<MutualExclusionState> = {
 
 const numbersAreUnique: Property<MutualExclusionState> = {
   id: "numbers-differ",
-  says: "The counter in the critical section gives every caller a unique number and later callers higher numbers. No caller is counted twice.",
+  description:
+    "The counter in the critical section gives every caller a unique number and later callers higher numbers. No caller is counted twice.",
   judge({ history }) {
     const entered = history.flatMap((operation, index) =>
       operation.outcome === "ok" && typeof operation.output === "number"
@@ -286,22 +288,27 @@ const numbersAreUnique: Property<MutualExclusionState> = {
     for (const operation of entered) {
       for (const other of entered) {
         if (operation.index < other.index && operation.value === other.value) {
-          const says = `Two callers got the number ${operation.value}.`;
-          return { verdict: "violated", kind: "number given twice", says, operations: [operation.index, other.index] };
+          const message = `Two callers got the number ${operation.value}.`;
+          return {
+            verdict: "violated",
+            kind: "number given twice",
+            message,
+            operations: [operation.index, other.index],
+          };
         }
         if (operation.returned < other.called && operation.value > other.value) {
-          const says = `A caller got ${other.value} even though ${operation.value} was issued before its call.`;
-          return { verdict: "violated", kind: "number goes back", says, operations: [operation.index, other.index] };
+          const message = `A caller got ${other.value} even though ${operation.value} was issued before its call.`;
+          return { verdict: "violated", kind: "number goes back", message, operations: [operation.index, other.index] };
         }
       }
     }
     for (const { index, value, returned } of entered) {
       const calls = history.filter(({ called }) => called < returned).length;
       if (value <= calls) continue;
-      const says = `A caller got the number ${value}, and ${calls} had called: somebody was counted twice.`;
-      return { verdict: "violated", kind: "counted twice", says, operations: [index] };
+      const message = `A caller got the number ${value}, and ${calls} had called: somebody was counted twice.`;
+      return { verdict: "violated", kind: "counted twice", message, operations: [index] };
     }
-    return { verdict: "holds", says: `${entered.length} callers got different numbers, in order.` };
+    return { verdict: "holds", message: `${entered.length} callers got different numbers, in order.` };
   },
 };
 
@@ -327,7 +334,8 @@ function createWorkload(size: WorkloadSize): Workload<EnterRequest, EnterReply> 
 export const correctSystem: CorrectSystem<State, Requests, EnterReply, MutualExclusionConfig> = {
   id: "lamport-mutual-exclusion",
   title: "Mutual exclusion with logical clocks",
-  says: "Processes enter a critical section in request timestamp order. There's no coordinator: each process keeps the whole queue.",
+  description:
+    "Processes enter a critical section in request timestamp order. There's no coordinator: each process keeps the whole queue.",
   leavesOut:
     "As the paper notes, a process that fails permanently blocks all the others. Here, data on disk survives a crash.",
   source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7), 1978",

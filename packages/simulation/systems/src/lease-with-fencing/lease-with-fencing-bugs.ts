@@ -7,9 +7,9 @@ import { correctSystem, advance } from "./lease-with-fencing.ts";
 export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, LeaseReply, LeaseConfig>[] = [
   {
     id: "no-fencing",
-    says: "The storage server accepts every write, so a late lease holder overwrites the next holder's work.",
+    description: "The storage server accepts every write, so a late lease holder overwrites the next holder's work.",
     seen: "Kleppmann (2016) describes it in HBase, whose region servers kept writing after their leases expired",
-    report: { says: "etcd’s locks, tested by Jepsen in 2020", url: "https://jepsen.io/analyses/etcd-3.4.3" },
+    report: { description: "etcd’s locks, tested by Jepsen in 2020", url: "https://jepsen.io/analyses/etcd-3.4.3" },
     overrides: () => ({
       on: {
         get(state, message, ctx) {
@@ -35,13 +35,15 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
     card: {
       property: "linearizable",
       title: "No fencing check",
-      harm: "Two customers pay, but only one payment is counted.",
-      says: "Server 3's delayed write arrives after server 4's. The storage server accepts it, and one of the two increments is lost.",
+      impact: "Two customers pay, but only one payment is counted.",
+      description:
+        "Server 3's delayed write arrives after server 4's. The storage server accepts it, and one of the two increments is lost.",
     },
   },
   {
     id: "reads-bring-no-token",
-    says: "The storage server only learns newer tokens from writes, so it accepts an old holder's write until the new holder's first write.",
+    description:
+      "The storage server only learns newer tokens from writes, so it accepts an old holder's write until the new holder's first write.",
     seen: "A common misreading of Kleppmann (2016), whose figure only shows writes.",
     overrides: ({ on }) => ({
       on: {
@@ -63,7 +65,7 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
   },
   {
     id: "answers-before-the-write",
-    says: "A worker acknowledges a request before the storage server has the write.",
+    description: "A worker acknowledges a request before the storage server has the write.",
     seen: "A common shortcut: assuming that the write will succeed because the lock is held.",
     overrides: ({ replies }) => ({
       replies: {
@@ -84,15 +86,17 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
     card: {
       property: "linearizable",
       title: "Acknowledged before it's stored",
-      harm: "A worker is partitioned, and an acknowledged payment is lost.",
-      says: "Server 4 returns 1 to its client before storing it, and then is partitioned. Server 3 reads 0 and also returns 1.",
+      impact: "A worker is partitioned, and an acknowledged payment is lost.",
+      description:
+        "Server 4 returns 1 to its client before storing it, and then is partitioned. Server 3 reads 0 and also returns 1.",
     },
   },
   {
     id: "largest-token-not-durable",
-    says: "After a crash, the storage server still has its value but has forgotten the highest token it has seen.",
+    description:
+      "After a crash, the storage server still has its value but has forgotten the highest token it has seen.",
     seen: "A common bug: the data is on disk, but the fencing token is only in memory.",
-    report: { says: "Oxia, pull request 87", url: "https://github.com/oxia-db/oxia/pull/87" },
+    report: { description: "Oxia, pull request 87", url: "https://github.com/oxia-db/oxia/pull/87" },
     overrides: () => ({
       start(state) {
         state.stored = { ...state.stored, highest: 0 };
@@ -109,13 +113,14 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
     card: {
       property: "linearizable",
       title: "The token isn't durable",
-      harm: "The storage server restarts, and a payment is lost.",
-      says: "The storage server has seen lease 2 but forgets it when it restarts. It then accepts a delayed write from server 3, which still has lease 1.",
+      impact: "The storage server restarts, and a payment is lost.",
+      description:
+        "The storage server has seen lease 2 but forgets it when it restarts. It then accepts a delayed write from server 3, which still has lease 1.",
     },
   },
   {
     id: "writes-again-without-reading",
-    says: "A worker whose lease expired gets a new one, then writes a result it computed under the old lease.",
+    description: "A worker whose lease expired gets a new one, then writes a result it computed under the old lease.",
     seen: "A common way to retry a write after a lease has expired.",
     overrides: ({ replies }) => ({
       replies: {
@@ -139,13 +144,15 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
     card: {
       property: "linearizable",
       title: "A new lease for an old result",
-      harm: "A worker reacquires the lock, and a payment is lost.",
-      says: "Server 3 has computed 1 when its lease expires. It reacquires the lock and writes 1 without checking what server 4 stored in the meantime.",
+      impact: "A worker reacquires the lock, and a payment is lost.",
+      description:
+        "Server 3 has computed 1 when its lease expires. It reacquires the lock and writes 1 without checking what server 4 stored in the meantime.",
     },
   },
   {
     id: "one-token-for-two-tasks",
-    says: "A worker gets the same token as for its previous task, so the storage server treats its new write as a duplicate.",
+    description:
+      "A worker gets the same token as for its previous task, so the storage server treats its new write as a duplicate.",
     seen: "The first version of this implementation, where a fuzzing campaign found it at seed 30.",
     overrides: ({ on }) => ({
       on: {
@@ -160,7 +167,8 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
   },
   {
     id: "two-loans-for-one-asking",
-    says: "A duplicate request creates a second lease. The worker only releases the first, so the lock stays held until the second expires.",
+    description:
+      "A duplicate request creates a second lease. The worker only releases the first, so the lock stays held until the second expires.",
     seen: "A common bug: treating a retried lock request as a new one.",
     overrides: ({ on }) => ({
       on: {
@@ -175,7 +183,7 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
   },
   {
     id: "takes-a-copy-of-what-it-refused",
-    says: "A busy worker rejects a request without recording that, so a later duplicate is executed anyway.",
+    description: "A busy worker rejects a request without recording that, so a later duplicate is executed anyway.",
     seen: "An earlier version of this implementation, where a fuzzing campaign found it at seed 53.",
     overrides: ({ on }) => ({
       on: {
@@ -196,7 +204,7 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
   },
   {
     id: "anybody-gives-it-back",
-    says: "A late release ends another worker's lease.",
+    description: "A late release ends another worker's lease.",
     seen: "Redis locks released with a plain DEL; the Redis documentation says to compare a random value first",
     overrides: () => ({
       on: {
@@ -215,7 +223,7 @@ export const leaseWithFencingBugs: readonly KnownBug<LeaseState, LeaseRequest, L
   },
   {
     id: "token-not-durable",
-    says: "The lock service forgets its last token in a crash and issues it again.",
+    description: "The lock service forgets its last token in a crash and issues it again.",
     seen: "A common bug: keeping the counter in memory; Kleppmann (2016) requires it to increase monotonically.",
     overrides: () => ({ durable: ["stored", "tasks", "taken"] }),
   },

@@ -25,22 +25,26 @@ export const leaseWithFencingLesson = defineLesson<LeaseState, LeaseRequest | Le
     {
       at: 0,
       title: "A lock with a time limit",
-      says: "Server 3 acquires the lock, reads the counter, and increments it. The lease is short, so nobody can hold the lock forever.",
+      description:
+        "Server 3 acquires the lock, reads the counter, and increments it. The lease is short, so nobody can hold the lock forever.",
     },
     {
       at: 62,
       title: "A delayed write",
-      says: "Server 3 holds lease 2 and sends its result. The network delays the write while server 4 waits for the lock.",
+      description:
+        "Server 3 holds lease 2 and sends its result. The network delays the write while server 4 waits for the lock.",
     },
     {
       at: 150,
       title: "The lease expires",
-      says: "The lease expires, and server 4 acquires the lock with a higher token. It increments the counter and stores 2.",
+      description:
+        "The lease expires, and server 4 acquires the lock with a higher token. It increments the counter and stores 2.",
     },
     {
       at: 214,
       title: "Fenced off",
-      says: "The delayed write arrives and would overwrite server 4's. The storage server has seen token 4, so it rejects token 2.",
+      description:
+        "The delayed write arrives and would overwrite server 4's. The storage server has seen token 4, so it rejects token 2.",
     },
   ],
   mistakes: toLessonCards(leaseWithFencingBugs),
@@ -48,8 +52,8 @@ export const leaseWithFencingLesson = defineLesson<LeaseState, LeaseRequest | Le
     const paid = run.history.filter(({ outcome }) => outcome === "ok").length;
     const { stored } = run.nodes[storage]!.state as LeaseState;
     return [
-      { says: `${paid} paid`, node: storage },
-      { says: `${stored.value} counted`, node: storage },
+      { description: `${paid} paid`, node: storage },
+      { description: `${stored.value} counted`, node: storage },
     ];
   },
   looks() {
@@ -60,18 +64,18 @@ export const leaseWithFencingLesson = defineLesson<LeaseState, LeaseRequest | Le
           return {
             tone: isHeld ? lease.token : 0,
             leads: isHeld,
-            says: isHeld ? `held by ${lease.holder.slice(1)}, lease ${lease.token}` : "lock is free",
+            description: isHeld ? `held by ${lease.holder.slice(1)}, lease ${lease.token}` : "lock is free",
           };
         }
         if (node === storage)
           return {
             tone: stored.highest,
-            says: stored.highest === 0 ? "storage" : `storage, lease ${stored.highest}`,
+            description: stored.highest === 0 ? "storage" : `storage, lease ${stored.highest}`,
             items: [{ text: String(stored.value), tone: stored.writtenBy }],
           };
         if (task === null) return {};
         const labels = { acquire: "acquiring the lock", get: "reading", put: "writing" } as const;
-        return { tone: task.token, waits: task.step === "acquire", says: labels[task.step] };
+        return { tone: task.token, waits: task.step === "acquire", description: labels[task.step] };
       },
       message(body) {
         if (body.type === "acquire") return { text: "lock?" };

@@ -109,7 +109,7 @@ describe("an accidental protocol change is detected", () => {
   it("in a mutant, by the protocol's properties", () => {
     const results = leaseWithFencingSystem.mutants.map(({ id }) => {
       const { found } = searchSeeds(leaseWithFencingSystem, { mutant: id }, 1, 20);
-      return `${id}: ${found?.step?.says ?? "not found"}`;
+      return `${id}: ${found?.step?.message ?? "not found"}`;
     });
     expect(results).toEqual([
       "no-fencing: On “get (token 4)” from n5, n2 sends n5 “get_ok” instead of “refused”.",

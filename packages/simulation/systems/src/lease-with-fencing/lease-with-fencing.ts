@@ -242,7 +242,7 @@ function finish(state: LeaseState, task: Task, ctx: Ctx): void {
 
 const atMostOneHolder: Property<LeaseState> = {
   id: "one-holder",
-  says: "The lock passes to another worker only after its holder has released it or its lease has expired.",
+  description: "The lock passes to another worker only after its holder has released it or its lease has expired.",
   formerWording: oneHolderWording,
   watch() {
     let last: LeaseState["loan"] | undefined;
@@ -266,7 +266,7 @@ const atMostOneHolder: Property<LeaseState> = {
 const holdersRespectExpiry: Property<LeaseState> = {
   id: "holders-stop-in-time",
   kind: "step",
-  says: "A worker considers its lease expired before the service does.",
+  description: "A worker considers its lease expired before the service does.",
   formerWording: leaseExpiryWording,
   watch:
     () =>
@@ -282,7 +282,8 @@ const holdersRespectExpiry: Property<LeaseState> = {
 const tokensIncrease: Property<LeaseState> = {
   id: "tokens-rise",
   kind: "step",
-  says: "The lock service never reissues an earlier token, and the storage server never forgets the highest token it has seen.",
+  description:
+    "The lock service never reissues an earlier token, and the storage server never forgets the highest token it has seen.",
   formerWording: tokenOrderWording,
   watch() {
     const highestTokens = new Map<string, number>();
@@ -306,13 +307,13 @@ const counter: SequentialModel<number> = {
 
 const linearizable: Property<LeaseState> = {
   id: "linearizable",
-  says: "No increment is lost: there's a single order in which each returns one more than the previous.",
+  description: "No increment is lost: there's a single order in which each returns one more than the previous.",
   judge({ history }, explain) {
     const result = checkLinearizable(history, counter, { reduce: explain });
-    if (result.verdict === "holds") return { verdict: "holds", says: "Every increment counted once." };
-    if (result.verdict === "unknown") return { verdict: "unknown", says: result.says };
-    const { says, operations } = result.contradiction;
-    return { verdict: "violated", says, operations };
+    if (result.verdict === "holds") return { verdict: "holds", message: "Every increment counted once." };
+    if (result.verdict === "unknown") return { verdict: "unknown", message: result.message };
+    const { says: message, operations } = result.contradiction;
+    return { verdict: "violated", message, operations };
   },
 };
 
@@ -336,7 +337,7 @@ function createWorkload(size: WorkloadSize): Workload<LeaseRequest, LeaseReply> 
 export const correctSystem: CorrectSystem<LeaseState, LeaseRequest, LeaseReply, LeaseConfig> = {
   id: "lease-with-fencing",
   title: "A lease with fencing tokens",
-  says: "Workers increment a counter in shared storage while holding a lock with a lease and a fencing token.",
+  description: "Workers increment a counter in shared storage while holding a lock with a lease and a fencing token.",
   leavesOut: "The lock service and the storage server are single nodes, so there's no progress while either is down.",
   source: "Gray and Cheriton (SOSP 1989); Kleppmann, How to do distributed locking (2016)",
   node: leaseWithFencing,
@@ -345,7 +346,7 @@ export const correctSystem: CorrectSystem<LeaseState, LeaseRequest, LeaseReply, 
     default: 5,
     min: 3,
     max: 7,
-    says: "n1 is the lock service, n2 is the storage server, and the rest are workers.",
+    description: "n1 is the lock service, n2 is the storage server, and the rest are workers.",
   },
   clients: 3,
   operations: 8,

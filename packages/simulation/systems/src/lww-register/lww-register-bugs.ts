@@ -8,7 +8,7 @@ import type { LwwConfig, LwwState, Replies, Requests } from "./lww-register.ts";
 export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, LwwConfig>[] = [
   {
     id: "ties-keep-the-local-value",
-    says: "When two values have equal timestamps, each replica keeps its own, so they never converge.",
+    description: "When two values have equal timestamps, each replica keeps its own, so they never converge.",
     seen: "A common misreading of section 3.2.1, which requires unique timestamps but doesn't say how to generate them.",
     overrides: ({ on }) => ({
       on: {
@@ -32,10 +32,10 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
   },
   {
     id: "wall-clock-only",
-    says: "Timestamps are wall-clock times, so a write from a slow clock loses to the value it should replace.",
+    description: "Timestamps are wall-clock times, so a write from a slow clock loses to the value it should replace.",
     seen: 'Kingsbury, "The trouble with timestamps" (2013), on last-write-wins in Cassandra and Riak.',
     report: {
-      says: "Cassandra and Riak, as described by Kyle Kingsbury in 2013",
+      description: "Cassandra and Riak, as described by Kyle Kingsbury in 2013",
       url: "https://aphyr.com/posts/299-the-trouble-with-timestamps",
     },
     overrides: ({ on }) => ({
@@ -58,13 +58,15 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
     card: {
       property: "causally-consistent",
       title: "Trust the phone's clock",
-      harm: "You correct something, and the old text is back.",
-      says: "Phone 2's clock is slow. Its user reads A and replaces it with B, but B gets an older timestamp than A.",
+      impact: "You correct something, and the old text is back.",
+      description:
+        "Phone 2's clock is slow. Its user reads A and replaces it with B, but B gets an older timestamp than A.",
     },
   },
   {
     id: "clock-ignores-merges",
-    says: "The clock doesn't advance past merged timestamps, so a client that reads a value and then writes may get an older timestamp.",
+    description:
+      "The clock doesn't advance past merged timestamps, so a client that reads a value and then writes may get an older timestamp.",
     seen: "A hybrid clock without its receive event (OPODIS 2014, figure 5), a common omission.",
     overrides: ({ on }) => ({
       on: {
@@ -78,7 +80,7 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
   },
   {
     id: "clock-not-restored",
-    says: "A restart resets the clock, so timestamps go backward if the wall clock has.",
+    description: "A restart resets the clock, so timestamps go backward if the wall clock has.",
     seen: "A common bug: keeping the logical part of the clock in memory.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -89,7 +91,8 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
   },
   {
     id: "writes-copies",
-    says: "If the network duplicates a write, the duplicate gets a later timestamp and overwrites values written in between.",
+    description:
+      "If the network duplicates a write, the duplicate gets a later timestamp and overwrites values written in between.",
     seen: "A common bug: assuming that a write is idempotent. With a new timestamp, it isn't.",
     overrides: ({ on }) => ({
       on: {
@@ -109,13 +112,14 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
     card: {
       property: "causally-consistent",
       title: "No deduplication",
-      harm: "A late message arrives, and the old text is back.",
-      says: "The network delivers the request for A a second time, after B was written. The duplicate gets a new, later timestamp.",
+      impact: "A late message arrives, and the old text is back.",
+      description:
+        "The network delivers the request for A a second time, after B was written. The duplicate gets a new, later timestamp.",
     },
   },
   {
     id: "register-not-durable",
-    says: "Writes are acknowledged before they're on disk.",
+    description: "Writes are acknowledged before they're on disk.",
     seen: "A common bug: a replica that plans to fetch its state from peers after a restart.",
     overrides: () => ({ durable: [] }),
     shows: scene(
@@ -128,8 +132,8 @@ export const lwwRegisterBugs: readonly KnownBug<LwwState, Requests, Replies, Lww
     card: {
       property: "causally-consistent",
       title: "Stored in memory only",
-      harm: "Your edit was acknowledged, but now the text is gone.",
-      says: "Phone 1 stores A, and its battery dies before it syncs with the others. It restarts with nothing.",
+      impact: "Your edit was acknowledged, but now the text is gone.",
+      description: "Phone 1 stores A, and its battery dies before it syncs with the others. It restarts with nothing.",
     },
   },
 ];

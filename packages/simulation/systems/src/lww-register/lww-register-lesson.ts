@@ -22,22 +22,25 @@ export const lwwRegisterLesson = defineLesson<LwwState, Body>({
     {
       at: 0,
       title: "One edit",
-      says: "Phone 1 stores A with a timestamp and syncs with the others when it can. It doesn't coordinate, so it never has to wait.",
+      description:
+        "Phone 1 stores A with a timestamp and syncs with the others when it can. It doesn't coordinate, so it never has to wait.",
     },
     {
       at: 92,
       title: "Concurrent edits",
-      says: "Phone 1 writes B, and a little later phone 2 writes C. They're offline, so each sees only its own edit.",
+      description:
+        "Phone 1 writes B, and a little later phone 2 writes C. They're offline, so each sees only its own edit.",
     },
     {
       at: 192,
       title: "The last write wins",
-      says: "The phones reconnect and compare timestamps. C is later, so it wins everywhere. The trade-off is that B is lost.",
+      description:
+        "The phones reconnect and compare timestamps. C is later, so it wins everywhere. The trade-off is that B is lost.",
     },
     {
       at: 262,
       title: "The next edit",
-      says: "Phone 3 writes D with a timestamp later than any it has seen. D replaces C wherever it arrives.",
+      description: "Phone 3 writes D with a timestamp later than any it has seen. D replaces C wherever it arrives.",
     },
   ],
   mistakes: toLessonCards(lwwRegisterBugs),
@@ -47,8 +50,8 @@ export const lwwRegisterLesson = defineLesson<LwwState, Body>({
     const read = run.history.findLastIndex(({ f }) => f === "read");
     const [value] = run.history[read]!.output as readonly [number];
     return [
-      { says: `${getLabel(run.history[write]!.input)} is acked`, answer: write },
-      { says: `gets ${getLabel(value) || "nothing"}`, answer: read },
+      { description: `${getLabel(run.history[write]!.input)} is acked`, answer: write },
+      { description: `gets ${getLabel(value) || "nothing"}`, answer: read },
     ];
   },
   looks(history) {
@@ -60,7 +63,7 @@ export const lwwRegisterLesson = defineLesson<LwwState, Body>({
         const { value, stamp: timestamp } = register;
         return {
           items: [{ text: getLabel(value), tone: Number(timestamp[2].slice(1)) }],
-          says: `at ${(timestamp[0] * config.resolution) / 1_000} ms`,
+          description: `at ${(timestamp[0] * config.resolution) / 1_000} ms`,
         };
       },
       message: ({ type }) => (type === "merge" ? { text: "sync" } : undefined),

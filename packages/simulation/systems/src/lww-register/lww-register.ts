@@ -217,18 +217,18 @@ const getClientNode = (client: number, nodes: number): number => client % nodes;
 
 const causal: Property<LwwState> = {
   id: "causally-consistent",
-  says: "A client's reads are consistent with its earlier reads and writes at its replica.",
+  description: "A client's reads are consistent with its earlier reads and writes at its replica.",
   judge({ history }) {
     const indexes = [...history.keys()].filter((index) => history[index]!.key !== flagKey);
     const valuesOnly = indexes.map((index) => ({ ...history[index]!, output: getValue(history[index]!) }));
     const result = checkCausal(valuesOnly);
-    if (result.verdict === "holds") return { verdict: "holds", says: "The history is causally consistent." };
-    if (result.verdict === "unknown") return { verdict: "unknown", says: result.says };
-    const { says, operations } = result.contradiction;
+    if (result.verdict === "holds") return { verdict: "holds", message: "The history is causally consistent." };
+    if (result.verdict === "unknown") return { verdict: "unknown", message: result.message };
+    const { says: message, operations } = result.contradiction;
     return {
       verdict: "violated",
       kind: result.pattern,
-      says,
+      message,
       operations: operations.map((index) => indexes[index]!),
     };
   },
@@ -246,10 +246,11 @@ const computeDigest = ({ record }: LwwState): number => hashPlain(record.registe
 
 const lastWriterWon: Property<LwwState> = {
   id: "last-writer-won",
-  says: "Eventually, no replica holds a value older than the last acknowledged write, and each value has the timestamp returned to its writer.",
+  description:
+    "Eventually, no replica holds a value older than the last acknowledged write, and each value has the timestamp returned to its writer.",
   judge({ history, nodes }) {
     if (new Set(nodes.map(({ state }) => computeDigest(state))).size > 1) {
-      return { verdict: "unknown", says: "The replicas haven't received every update yet." };
+      return { verdict: "unknown", message: "The replicas haven't received every update yet." };
     }
     for (const [index, write] of history.entries()) {
       const timestamp = getTimestamp(write);
@@ -260,10 +261,10 @@ const lastWriterWon: Property<LwwState> = {
         stored?.value === write.input &&
         formatTimestamp(stored.stamp) !== formatTimestamp(timestamp);
       if (stored !== undefined && !isLater(timestamp, stored.stamp) && !hasWrongTimestamp) continue;
-      const says = `${String(write.input)} was written at ${formatTimestamp(timestamp)}; in the end all hold ${stored === undefined ? "nothing" : `${stored.value} at ${formatTimestamp(stored.stamp)}`}.`;
-      return { verdict: "violated", says, operations: [index] };
+      const message = `${String(write.input)} was written at ${formatTimestamp(timestamp)}; in the end all hold ${stored === undefined ? "nothing" : `${stored.value} at ${formatTimestamp(stored.stamp)}`}.`;
+      return { verdict: "violated", message, operations: [index] };
     }
-    return { verdict: "holds", says: "Of each register the last writer won." };
+    return { verdict: "holds", message: "Of each register the last writer won." };
   },
 };
 
@@ -295,7 +296,8 @@ function createWorkload(size: WorkloadSize): Workload<LwwRequest, LwwReply> {
 export const correctSystem: CorrectSystem<State, Requests, Replies, LwwConfig> = {
   id: "lww-register",
   title: "Last-writer-wins register (LWW-Register)",
-  says: "The value with the later timestamp wins. With hybrid timestamps, a write never loses to a value that its client had already seen.",
+  description:
+    "The value with the later timestamp wins. With hybrid timestamps, a write never loses to a value that its client had already seen.",
   leavesOut:
     "One of two concurrent writes is lost, by design. Each client sticks to one replica. If a replica loses its disk, its unreplicated writes are lost.",
   source:

@@ -35,7 +35,7 @@ const executeDuplicates =
 export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPaxosConfig>[] = [
   {
     id: "promise-not-durable",
-    says: "After a crash, an acceptor forgets which ballot it promised.",
+    description: "After a crash, an acceptor forgets which ballot it promised.",
     seen: "Paxos Made Simple, section 2.5, requires a write to stable storage before the response is sent.",
     overrides: () => ({ durable: ["accepted"] }),
     // Replica 2 promises the higher ballot, restarts, and accepts the lower one.
@@ -51,9 +51,9 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "acceptances-not-durable",
-    says: "After a crash, an acceptor forgets what it accepted.",
+    description: "After a crash, an acceptor forgets what it accepted.",
     seen: "Paxos Made Simple, section 2.5, requires a write to stable storage before the response is sent.",
-    report: { says: "NATS, tested by Jepsen in 2025", url: "https://jepsen.io/analyses/nats-2.12.1" },
+    report: { description: "NATS, tested by Jepsen in 2025", url: "https://jepsen.io/analyses/nats-2.12.1" },
     overrides: () => ({ durable: ["promised"] }),
     shows: scene(
       { nodes: 5, shown: [154, 460] },
@@ -64,13 +64,14 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
     card: {
       property: "linearizable",
       title: "Accepted in memory only",
-      harm: "There's a brief power outage, and your write is gone.",
-      says: "All five servers have accepted A, but none has written it to disk. There's a brief power outage, and they all lose it.",
+      impact: "There's a brief power outage, and your write is gone.",
+      description:
+        "All five servers have accepted A, but none has written it to disk. There's a brief power outage, and they all lose it.",
     },
   },
   {
     id: "new-leader-adopts-nothing",
-    says: "A new leader continues after the last slot it executed, ignoring the proposals in the promises.",
+    description: "A new leader continues after the last slot it executed, ignoring the proposals in the promises.",
     seen: "A common misreading of section 3: phase 1 is run for all slots only to establish the ballot, and its responses are ignored.",
     overrides: ({ on }) => ({
       on: {
@@ -89,13 +90,15 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
     card: {
       property: "linearizable",
       title: "The new leader ignores the promises",
-      harm: "A new leader takes over, and your write is gone.",
-      says: "All servers have accepted A, and the write was acknowledged. The new leader doesn't check, and fills A's slot with another command.",
+      impact: "A new leader takes over, and your write is gone.",
+      description:
+        "All servers have accepted A, and the write was acknowledged. The new leader doesn't check, and fills A's slot with another command.",
     },
   },
   {
     id: "new-leader-adopts-first",
-    says: "For each slot, a new leader adopts the first proposal it receives instead of the one with the highest ballot.",
+    description:
+      "For each slot, a new leader adopts the first proposal it receives instead of the one with the highest ballot.",
     seen: "A common misreading of Paxos phase 2 (a). The pmax function in Paxos Made Moderately Complex takes the maximum.",
     overrides: ({ on }) => ({
       on: {
@@ -108,7 +111,7 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "gaps-are-left",
-    says: "A new leader leaves a slot empty if no promise mentions it, so later commands are never executed.",
+    description: "A new leader leaves a slot empty if no promise mentions it, so later commands are never executed.",
     seen: "This is why Paxos Made Simple, section 3, has the leader fill such gaps with no-ops.",
     overrides: () => ({
       on: {
@@ -126,7 +129,7 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "accepts-below-promise",
-    says: "An acceptor accepts a leader's proposal even though it has promised a higher ballot.",
+    description: "An acceptor accepts a leader's proposal even though it has promised a higher ballot.",
     seen: "A common misreading of phase 2 (b).",
     overrides: ({ on }) => ({
       on: {
@@ -141,7 +144,8 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "acceptance-is-no-promise",
-    says: "An acceptor that misses a leader's prepare but accepts its proposal still accepts proposals from earlier leaders.",
+    description:
+      "An acceptor that misses a leader's prepare but accepts its proposal still accepts proposals from earlier leaders.",
     seen: "A common omission: in Paxos Made Moderately Complex, acceptors raise ballot_num in phase 2 as well as phase 1.",
     overrides: ({ on }) => ({
       on: {
@@ -166,7 +170,7 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "performs-as-decided",
-    says: "A replica executes decisions in arrival order instead of slot order.",
+    description: "A replica executes decisions in arrival order instead of slot order.",
     seen: "A common bug: Paxos instances are independent, but state machine commands aren't.",
     overrides: ({ on }) => ({
       on: {
@@ -177,9 +181,12 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
   },
   {
     id: "performs-twice",
-    says: "A command that was decided for two slots is executed twice.",
+    description: "A command that was decided for two slots is executed twice.",
     seen: "Paxos Made Moderately Complex, section 2: a command may be decided in several slots, and `perform` skips the later ones.",
-    report: { says: "etcd’s Java client, tested by Jepsen in 2024", url: "https://jepsen.io/analyses/jetcd-0.8.2" },
+    report: {
+      description: "etcd’s Java client, tested by Jepsen in 2024",
+      url: "https://jepsen.io/analyses/jetcd-0.8.2",
+    },
     overrides: ({ on }) => ({
       on: { accepted: executeDuplicates(on.accepted), decision: executeDuplicates(on.decision) },
     }),
@@ -193,15 +200,16 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
     card: {
       property: "linearizable",
       title: "No deduplication",
-      harm: "An old value comes back after a newer one was committed.",
-      says: "The network delivers the request for A a second time, after B committed. A gets a second slot and overwrites B.",
+      impact: "An old value comes back after a newer one was committed.",
+      description:
+        "The network delivers the request for A a second time, after B committed. A gets a second slot and overwrites B.",
     },
   },
   {
     id: "leader-reads-alone",
-    says: "The leader serves reads from its local state, even though there may be a newer leader.",
+    description: "The leader serves reads from its local state, even though there may be a newer leader.",
     seen: "etcd and Consul did so by default in 2014 (Kingsbury, “Jepsen: etcd and Consul”): stale reads.",
-    report: { says: "etcd, issue 741", url: "https://github.com/etcd-io/etcd/issues/741" },
+    report: { description: "etcd, issue 741", url: "https://github.com/etcd-io/etcd/issues/741" },
     overrides: ({ on }) => ({
       on: {
         read(state, message, ctx) {
@@ -225,15 +233,16 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
     card: {
       property: "linearizable",
       title: "The leader serves local reads",
-      harm: "You get a stale read after a newer write was acknowledged.",
-      says: "Server 4 is the new leader and has committed B. Server 3 is partitioned, still thinks it's the leader, and returns A.",
+      impact: "You get a stale read after a newer write was acknowledged.",
+      description:
+        "Server 4 is the new leader and has committed B. Server 3 is partitioned, still thinks it's the leader, and returns A.",
     },
   },
   {
     id: "half-is-a-quorum",
-    says: "Half of the acceptors, rounded down, count as a quorum.",
+    description: "Half of the acceptors, rounded down, count as a quorum.",
     seen: "A common off-by-one: two halves may not share an acceptor.",
-    report: { says: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
+    report: { description: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
     overrides: ({ on }) => ({
       on: {
         promise(state, message, ctx) {
@@ -254,8 +263,9 @@ export const multiPaxosBugs: readonly KnownBug<State, Requests, Replies, MultiPa
     card: {
       property: "linearizable",
       title: "A quorum of two out of five",
-      harm: "Your write was acknowledged, but the next read finds nothing.",
-      says: "The network partitions, and each side has its own leader. Server 2 commits A with two votes, and nobody on the other side knows about it.",
+      impact: "Your write was acknowledged, but the next read finds nothing.",
+      description:
+        "The network partitions, and each side has its own leader. Server 2 commits A with two votes, and nobody on the other side knows about it.",
     },
   },
 ];

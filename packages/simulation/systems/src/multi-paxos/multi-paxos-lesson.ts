@@ -21,27 +21,30 @@ export const multiPaxosLesson = defineLesson<State, Requests | Replies>({
     {
       at: 112,
       title: "Competing leaders",
-      says: "Only one server at a time should propose commands, but servers 3 and 1 both try to lead. The higher ballot wins: server 3, with ballot 7.",
+      description:
+        "Only one server at a time should propose commands, but servers 3 and 1 both try to lead. The higher ballot wins: server 3, with ballot 7.",
     },
     {
       at: 154,
       title: "A normal write",
-      says: "A client sends A to server 1, which forwards it to the leader. A is decided once a quorum (three of five) accepts it, because any later leader's quorum includes one of them.",
+      description:
+        "A client sends A to server 1, which forwards it to the leader. A is decided once a quorum (three of five) accepts it, because any later leader's quorum includes one of them.",
     },
     {
       at: 254,
       title: "The leader crashes",
-      says: "Server 3 proposes B and crashes before any replies arrive. Nobody knows whether B was decided.",
+      description: "Server 3 proposes B and crashes before any replies arrive. Nobody knows whether B was decided.",
     },
     {
       at: 381,
       title: "A new leader recovers B",
-      says: "Server 1 starts a new ballot and asks what the others have accepted. It finds B and proposes it again, so the write commits after all.",
+      description:
+        "Server 1 starts a new ballot and asks what the others have accepted. It finds B and proposes it again, so the write commits after all.",
     },
     {
       at: 552,
       title: "Reads use the log too",
-      says: "A read takes a slot, just like a write, so it always sees every write committed before it.",
+      description: "A read takes a slot, just like a write, so it always sees every write committed before it.",
     },
   ],
   mistakes: toLessonCards(multiPaxosBugs),
@@ -72,8 +75,8 @@ export const multiPaxosLesson = defineLesson<State, Requests | Replies>({
         return {
           tone: getTone(promised),
           items,
-          ...(leading?.active === true ? { leads: true, says: `leader, ballot ${leading.ballot}` } : {}),
-          ...(leading?.active === false ? { waits: true, says: "wants to lead" } : {}),
+          ...(leading?.active === true ? { leads: true, description: `leader, ballot ${leading.ballot}` } : {}),
+          ...(leading?.active === false ? { waits: true, description: "wants to lead" } : {}),
         };
       },
       message(body) {

@@ -10,7 +10,7 @@ const describeCommand = (command: Command): string =>
 export const chosenIsStable: Property<State> = {
   id: "chosen-stays",
   kind: "step",
-  says: "Once a command is chosen for a slot, every proposal of a higher ballot for that slot has that command.",
+  description: "Once a command is chosen for a slot, every proposal of a higher ballot for that slot has that command.",
   watch() {
     const slots = new Map<number, AcceptanceTracker>();
     const checkedProposals = new Map<string, Map<number, Proposal>>();
@@ -34,7 +34,7 @@ export const chosenIsStable: Property<State> = {
 export const oneDecisionPerSlot: Property<State> = {
   id: "one-decision-a-slot",
   kind: "step",
-  says: "No two replicas decide different commands for a slot (invariant R1).",
+  description: "No two replicas decide different commands for a slot (invariant R1).",
   watch() {
     const decisions = new Map<number, { readonly node: string; readonly command: string }>();
     const counts = new Map<string, number>();
@@ -56,7 +56,7 @@ export const oneDecisionPerSlot: Property<State> = {
 export const sameState: Property<State> = {
   id: "same-slot-same-state",
   kind: "step",
-  says: "All replicas that have executed the commands up to a slot are in the same state (invariant R3).",
+  description: "All replicas that have executed the commands up to a slot are in the same state (invariant R3).",
   watch() {
     const states = new Map<number, { readonly node: string; readonly contents: string }>();
     const performed = new Map<string, number>();

@@ -251,7 +251,8 @@ const bySlot = (a: SlotCommand, b: SlotCommand): number => a.slot - b.slot;
 export const correctSystem: CorrectSystem<State, Requests, Replies, MultiPaxosConfig> = {
   id: "multi-paxos",
   title: "Multi-Paxos",
-  says: "A replicated key-value store: a leader proposes commands for the slots of a log, and every replica executes them in order.",
+  description:
+    "A replicated key-value store: a leader proposes commands for the slots of a log, and every replica executes them in order.",
   leavesOut:
     "Log truncation, read leases, and membership changes. Decisions aren't stored on disk, so a restarted replica fetches them again.",
   source:

@@ -18,7 +18,7 @@ const eggs = itemOperation(2);
 export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetConfig>[] = [
   {
     id: "remove-by-value",
-    says: "A remove deletes all of an element's tags, including tags from adds it hasn't observed.",
+    description: "A remove deletes all of an element's tags, including tags from adds it hasn't observed.",
     seen: "A common misreading of specification 15: the remove targets the element instead of the observed tags.",
     overrides: ({ on }) => ({
       on: {
@@ -41,15 +41,17 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
     card: {
       property: "additions-win",
       title: "Remove by name, not by tag",
-      harm: "You add something, and it disappears.",
-      says: "Phone 3 has just added milk. Phone 2's remove deletes all milk, even though phone 2 never observed this add.",
+      impact: "You add something, and it disappears.",
+      description:
+        "Phone 3 has just added milk. Phone 2's remove deletes all milk, even though phone 2 never observed this add.",
     },
   },
   {
     id: "tag-reused-after-restart",
-    says: "A restart resets the tag counter, so a new add gets a tag that was already removed or belongs to another element.",
+    description:
+      "A restart resets the tag counter, so a new add gets a tag that was already removed or belongs to another element.",
     seen: "A common bug: implementing specification 15's “unique()” with an in-memory counter.",
-    report: { says: "Riak, issue 679", url: "https://github.com/basho/riak_kv/issues/679" },
+    report: { description: "Riak, issue 679", url: "https://github.com/basho/riak_kv/issues/679" },
     overrides: ({ start, on }) => ({
       start(state, ctx) {
         state.record.counter = 0;
@@ -72,16 +74,18 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
     card: {
       property: "additions-win",
       title: "Tags are reused",
-      harm: "A phone restarts, and the next item you add disappears.",
-      says: "Phone 1 restarts and gives eggs the tag that milk once had. Milk was removed, so the eggs are removed too.",
+      impact: "A phone restarts, and the next item you add disappears.",
+      description:
+        "Phone 1 restarts and gives eggs the tag that milk once had. Milk was removed, so the eggs are removed too.",
     },
   },
   {
     id: "tombstones-dropped-early",
-    says: "A tombstone is dropped as soon as one other replica knows about the remove, so a third replica can resurrect the element.",
+    description:
+      "A tombstone is dropped as soon as one other replica knows about the remove, so a third replica can resurrect the element.",
     seen: "A common bug. Cassandra's documentation warns that deleted data comes back if tombstones are dropped before all replicas are repaired.",
     report: {
-      says: "Cassandra's documentation, which calls them zombies",
+      description: "Cassandra's documentation, which calls them zombies",
       url: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/compaction/tombstones.html",
     },
     overrides: ({ replies }) => ({
@@ -102,13 +106,14 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
     card: {
       property: "additions-win",
       title: "Tombstones are dropped early",
-      harm: "You remove something, and it comes back.",
-      says: "Phone 3 is offline while milk is removed, and adds eggs. By the time it's back, the others have dropped the tombstone, so they treat its milk as new.",
+      impact: "You remove something, and it comes back.",
+      description:
+        "Phone 3 is offline while milk is removed, and adds eggs. By the time it's back, the others have dropped the tombstone, so they treat its milk as new.",
     },
   },
   {
     id: "early-removal-dropped",
-    says: "A remove that arrives before its add is ignored, so the element stays.",
+    description: "A remove that arrives before its add is ignored, so the element stays.",
     seen: "A common bug without causal delivery, which specification 15 requires.",
     overrides: ({ on }) => ({
       on: {
@@ -128,7 +133,7 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
   },
   {
     id: "element-is-the-tag",
-    says: "The element is its own tag, so once it's removed, it can't be added again.",
+    description: "The element is its own tag, so once it's removed, it can't be added again.",
     seen: "The 2P-Set from section 3.3.2, used as if elements could be added back.",
     overrides: () => ({
       on: {
@@ -150,13 +155,15 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
     card: {
       property: "additions-win",
       title: "No unique tags",
-      harm: "A removed item can never be added again.",
-      says: "Milk was on the list and was removed. Phone 3 adds it again, and the phones mistake it for the removed item.",
+      impact: "A removed item can never be added again.",
+      description:
+        "Milk was on the list and was removed. Phone 3 adds it again, and the phones mistake it for the removed item.",
     },
   },
   {
     id: "adds-copies",
-    says: "If the network duplicates an add, the element gets two tags, and the second survives when the first is removed.",
+    description:
+      "If the network duplicates an add, the element gets two tags, and the second survives when the first is removed.",
     seen: "A common bug: assuming that adding to a set is idempotent. With tags, it isn't.",
     overrides: ({ on }) => ({
       on: {
@@ -175,13 +182,14 @@ export const orSetBugs: readonly KnownBug<OrSetState, Requests, Replies, OrSetCo
     card: {
       property: "additions-win",
       title: "One tap, two tags",
-      harm: "You remove something, and a late message brings it back.",
-      says: "The network delivers the add request a second time, after milk was removed. It gets a new tag, and milk is back.",
+      impact: "You remove something, and a late message brings it back.",
+      description:
+        "The network delivers the add request a second time, after milk was removed. It gets a new tag, and milk is back.",
     },
   },
   {
     id: "set-not-durable",
-    says: "Adds are acknowledged before they're on disk.",
+    description: "Adds are acknowledged before they're on disk.",
     seen: "A common bug: a replica that plans to fetch its state from peers after a restart.",
     overrides: () => ({ durable: [] }),
   },

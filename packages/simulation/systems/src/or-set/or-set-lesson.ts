@@ -25,22 +25,24 @@ export const orSetLesson = defineLesson<OrSetState, Body>({
     {
       at: 0,
       title: "An add replicates",
-      says: "Phone 1 adds milk to the list. It responds immediately and syncs with the others a little later.",
+      description: "Phone 1 adds milk to the list. It responds immediately and syncs with the others a little later.",
     },
     {
       at: 92,
       title: "On the train",
-      says: "All the phones are offline. Phone 2 removes milk while phone 3 concurrently adds it again.",
+      description: "All the phones are offline. Phone 2 removes milk while phone 3 concurrently adds it again.",
     },
     {
       at: 192,
       title: "The add wins",
-      says: "The remove deletes the tag that phone 2 had observed, but not the new one. The lists converge, and nobody had to wait.",
+      description:
+        "The remove deletes the tag that phone 2 had observed, but not the new one. The lists converge, and nobody had to wait.",
     },
     {
       at: 268,
       title: "A tombstone",
-      says: "Phone 1 removes the new milk. The phones keep its tag as a tombstone, so an old message can't bring it back.",
+      description:
+        "Phone 1 removes the new milk. The phones keep its tag as a tombstone, so an old message can't bring it back.",
     },
   ],
   mistakes: toLessonCards(orSetBugs),
@@ -53,8 +55,8 @@ export const orSetLesson = defineLesson<OrSetState, Body>({
     const item = items[Number(run.history[answer]!.input)]!;
     const subject = `${item} ${item === "eggs" ? "are" : "is"}`;
     return [
-      { says: `${subject} ${isLost ? "added" : "removed"}`, answer },
-      { says: `${subject} ${isLost ? "gone" : "back"}`, effect: answer },
+      { description: `${subject} ${isLost ? "added" : "removed"}`, answer },
+      { description: `${subject} ${isLost ? "gone" : "back"}`, effect: answer },
     ];
   },
   looks: () => ({

@@ -183,7 +183,8 @@ const elements = 2;
 
 const readsAreValid: Property<OrSetState> = {
   id: "reads-fit",
-  says: "A read reflects what its replica has acknowledged: every add that no remove has observed, and none that were removed.",
+  description:
+    "A read reflects what its replica has acknowledged: every add that no remove has observed, and none that were removed.",
   judge({ history }) {
     for (const [index, read] of history.entries()) {
       if (read.f !== "read" || !Array.isArray(read.output)) continue;
@@ -204,7 +205,7 @@ const readsAreValid: Property<OrSetState> = {
         };
       }
     }
-    return { verdict: "holds", says: "All reads fit." };
+    return { verdict: "holds", message: "All reads fit." };
   },
 };
 
@@ -212,12 +213,12 @@ const formatVisibleTags = ({ record }: OrSetState): string => [...record.added.k
 
 const additionsWin: Property<OrSetState> = {
   id: "additions-win",
-  says: "Eventually, the set contains exactly the elements with an add that no remove has observed.",
+  description: "Eventually, the set contains exactly the elements with an add that no remove has observed.",
   judge({ history, nodes }) {
     const up = nodes.filter((node) => node.up);
-    if (up.length === 0) return { verdict: "unknown", says: "No replica is up." };
+    if (up.length === 0) return { verdict: "unknown", message: "No replica is up." };
     if (new Set(up.map(({ state }) => formatVisibleTags(state))).size > 1) {
-      return { verdict: "unknown", says: "The replicas haven't received every update yet." };
+      return { verdict: "unknown", message: "The replicas haven't received every update yet." };
     }
     // A crashed replica may be the only one that knows about some operations.
     const isAcknowledged = ({ outcome }: Operation): boolean => up.length === nodes.length && outcome === "ok";
@@ -229,7 +230,7 @@ const additionsWin: Property<OrSetState> = {
       () => true,
     );
     if (violation !== undefined) return { verdict: "violated", ...violation };
-    return { verdict: "holds", says: "The set holds what was added and not removed." };
+    return { verdict: "holds", message: "The set holds what was added and not removed." };
   },
 };
 
@@ -298,7 +299,8 @@ function createWorkload(size: WorkloadSize): Workload<OrSetRequest, OrSetReply> 
 export const correctSystem: CorrectSystem<State, Requests, Replies, OrSetConfig> = {
   id: "or-set",
   title: "Observed-remove set (OR-Set)",
-  says: "Each add has a unique tag, and a remove deletes the tags it has observed. Replicas add and remove without coordination and converge to the same set.",
+  description:
+    "Each add has a unique tag, and a remove deletes the tags it has observed. Replicas add and remove without coordination and converge to the same set.",
   leavesOut:
     "Tombstones are kept forever; to delete one safely, a replica must know that all the others have received it. If a replica loses its disk, its unreplicated updates are lost.",
   source:

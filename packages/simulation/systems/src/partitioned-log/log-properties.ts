@@ -41,7 +41,8 @@ function findOrderViolation(
 
 export const committedIsStable: Property<LogState> = {
   id: "committed-stays",
-  says: "Records below the high watermark are the same on every replica and never change; each appears once, and each producer's records are in order. The high watermark never decreases.",
+  description:
+    "Records below the high watermark are the same on every replica and never change; each appears once, and each producer's records are in order. The high watermark never decreases.",
   formerWording: committedRecordsWording,
   watch() {
     const committed = new Map<number, Entry[]>();
@@ -87,7 +88,7 @@ export const committedIsStable: Property<LogState> = {
 
 export const acknowledgedSurvives: Property<LogState> = {
   id: "acknowledged-stays",
-  says: "An acknowledged record is in the leader's log, at the acknowledged offset.",
+  description: "An acknowledged record is in the leader's log, at the acknowledged offset.",
   judge({ history, nodes }) {
     const { partitions } = getController(nodes).cluster;
     for (const [index, { outcome, key, input, output }] of history.entries()) {
@@ -109,7 +110,7 @@ export const acknowledgedSurvives: Property<LogState> = {
       );
       return { verdict: "violated", ...violation, operations: [index] };
     }
-    return { verdict: "holds", says: "All acknowledged records are present." };
+    return { verdict: "holds", message: "All acknowledged records are present." };
   },
 };
 
@@ -140,7 +141,8 @@ function recordProcessed(
 
 export const offsetsFollowProcessing: Property<LogState> = {
   id: "offsets-follow-processing",
-  says: "A committed offset never decreases and never passes a record that no consumer has processed; only the current generation commits.",
+  description:
+    "A committed offset never decreases and never passes a record that no consumer has processed; only the current generation commits.",
   formerWording: offsetCommitsWording,
   watch() {
     const processed = new Map<string, number>();
@@ -187,7 +189,7 @@ export const offsetsFollowProcessing: Property<LogState> = {
 /** Kreps et al., section 3.3: messages are only redelivered after a consumer crashes. */
 export const processedOnce: Property<LogState> = {
   id: "processed-once",
-  says: "In one generation, a member processes each record once, however often it fetches it.",
+  description: "In one generation, a member processes each record once, however often it fetches it.",
   watch() {
     const checkedCounts = new Map<string, number>();
     const processedKeys = new Set<string>();
@@ -212,7 +214,7 @@ export const processedOnce: Property<LogState> = {
 /** Section 3.1: a consumer that acknowledges an offset has received all messages before it. */
 export const committedIsNotRedelivered: Property<LogState> = {
   id: "committed-is-not-repeated",
-  says: "A later generation never reprocesses records below the group's committed offset.",
+  description: "A later generation never reprocesses records below the group's committed offset.",
   watch() {
     /** The group's committed offsets at the start of each generation. */
     const startOffsets = new Map<number, ControllerState["offsets"]>();

@@ -26,7 +26,8 @@ type EagerConsumer = ApplicationState & { backlog?: ApplicationState["processed"
 export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, LogConfig>[] = [
   {
     id: "truncates-by-high-watermark",
-    says: "After a leader change, a follower truncates its log to its own high watermark, which may lag behind the committed records.",
+    description:
+      "After a leader change, a follower truncates its log to its own high watermark, which may lag behind the committed records.",
     seen: 'Kafka before 0.11; KIP-101, "Scenario 1: High Watermark Truncation followed by Immediate Leader Election".',
     overrides: ({ replies }) => ({
       replies: {
@@ -43,7 +44,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
       },
     }),
     report: {
-      says: "Kafka before version 0.11, KIP-101",
+      description: "Kafka before version 0.11, KIP-101",
       url: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-101+-+Alter+Replication+Protocol+to+use+Leader+Epoch+rather+than+High+Watermark+for+Truncation",
     },
     shows: scene(
@@ -56,13 +57,14 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
     card: {
       property: "acknowledged-stays",
       title: "Truncate to the high watermark",
-      harm: "A server restarts and becomes leader, and your record is gone.",
-      says: "Server 3 restarts and truncates B, because it hasn't yet learned that B is committed. Then the leader crashes, and server 3 takes over.",
+      impact: "A server restarts and becomes leader, and your record is gone.",
+      description:
+        "Server 3 restarts and truncates B, because it hasn't yet learned that B is committed. Then the leader crashes, and server 3 takes over.",
     },
   },
   {
     id: "acknowledges-before-replication",
-    says: "The leader acknowledges a record as soon as it's in the leader's own log.",
+    description: "The leader acknowledges a record as soon as it's in the leader's own log.",
     seen: "Kafka's acks=1, the default before 3.0. The record is lost if the leader fails before a follower has it.",
     overrides: ({ on }) => ({
       on: {
@@ -74,7 +76,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
       },
     }),
     report: {
-      says: "Kafka’s default before version 3.0, pull request 9497",
+      description: "Kafka’s default before version 3.0, pull request 9497",
       url: "https://github.com/apache/kafka/pull/9497",
     },
     shows: scene(
@@ -86,13 +88,14 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
     card: {
       property: "acknowledged-stays",
       title: "One replica is enough",
-      harm: "The leader crashes, and your record is gone.",
-      says: "The leader acknowledges B as soon as it has appended it, then crashes. The new leader never received B.",
+      impact: "The leader crashes, and your record is gone.",
+      description:
+        "The leader acknowledges B as soon as it has appended it, then crashes. The new leader never received B.",
     },
   },
   {
     id: "unclean-leader-election",
-    says: "If no in-sync replica is alive, an out-of-sync replica can become leader.",
+    description: "If no in-sync replica is alive, an out-of-sync replica can become leader.",
     seen: 'Kafka\'s unclean.leader.election.enable=true, the default before 0.11; Kingsbury, "Call me maybe: Kafka" (2013).',
     overrides: ({ timers }) => ({
       timers: {
@@ -112,7 +115,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
         }),
       },
     }),
-    report: { says: "Kafka, tested by Jepsen in 2013", url: "https://aphyr.com/posts/293-jepsen-kafka" },
+    report: { description: "Kafka, tested by Jepsen in 2013", url: "https://aphyr.com/posts/293-jepsen-kafka" },
     shows: scene(
       { nodes: 6, shown: [240, 800] },
       call(150, "c1 publish n5 k0"),
@@ -124,13 +127,14 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
     card: {
       property: "acknowledged-stays",
       title: "Unclean leader election",
-      harm: "A server that was down becomes the leader, and your record is gone.",
-      says: "Servers 3 and 4 are down while B is written. Then the leader crashes, and server 3 comes back and becomes leader with a stale log.",
+      impact: "A server that was down becomes the leader, and your record is gone.",
+      description:
+        "Servers 3 and 4 are down while B is written. Then the leader crashes, and server 3 comes back and becomes leader with a stale log.",
     },
   },
   {
     id: "sequences-not-restored",
-    says: "A new leader doesn't know the sequence numbers in its log, so it appends a retried record twice.",
+    description: "A new leader doesn't know the sequence numbers in its log, so it appends a retried record twice.",
     seen: "A common bug. KIP-98 has brokers rebuild producer state from the log.",
     overrides: ({ on }) => ({
       on: {
@@ -153,7 +157,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "zombie-producer-not-fenced",
-    says: "A record that its producer gave up on is appended after later records.",
+    description: "A record that its producer gave up on is appended after later records.",
     seen: "A common bug. KIP-98 gives producers epochs to fence such zombies.",
     overrides: ({ on }) => ({
       on: {
@@ -175,7 +179,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "zombie-consumer-commits",
-    says: "A consumer from an earlier generation can still commit an offset.",
+    description: "A consumer from an earlier generation can still commit an offset.",
     seen: "A common bug in homegrown consumer groups. Kafka rejects such a commit with ILLEGAL_GENERATION.",
     overrides: () => ({
       on: {
@@ -188,7 +192,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "commits-before-processing",
-    says: "An offset is committed before its records are processed, so a crash in between skips them.",
+    description: "An offset is committed before its records are processed, so a crash in between skips them.",
     seen: "A common result of auto-commit: at-most-once processing where at-least-once was intended (NetDB 2011, section 3.3).",
     overrides: ({ replies, timers }) => ({
       replies: {
@@ -207,7 +211,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
       },
     }),
     report: {
-      says: "Kafka’s client librdkafka, issue 1122",
+      description: "Kafka’s client librdkafka, issue 1122",
       url: "https://github.com/confluentinc/librdkafka/issues/1122",
     },
     shows: scene(
@@ -219,13 +223,15 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
     card: {
       property: "offsets-follow-processing",
       title: "Commit the offset, then process",
-      harm: "Your record is in the log, but nobody ever processes it.",
-      says: "Server 5 commits the offset for A before processing it. It crashes, then resumes at the record after A.",
+      impact: "Your record is in the log, but nobody ever processes it.",
+      description:
+        "Server 5 commits the offset for A before processing it. It crashes, then resumes at the record after A.",
     },
   },
   {
     id: "joining-replica-not-counted",
-    says: "The leader doesn't wait for a follower that the controller may already have added to the in-sync replicas.",
+    description:
+      "The leader doesn't wait for a follower that the controller may already have added to the in-sync replicas.",
     seen: "This is why KIP-497 and Kafka's replication design use the “maximal ISR”.",
     overrides: ({ on }) => ({
       on: {
@@ -250,7 +256,8 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "joins-at-high-watermark",
-    says: "A follower joins the in-sync replicas when it reaches the high watermark. That lags after an election, so the follower may be missing committed records.",
+    description:
+      "A follower joins the in-sync replicas when it reaches the high watermark. That lags after an election, so the follower may be missing committed records.",
     seen: "KAFKA-7128, “Lagging high watermark can lead to committed data loss after ISR expansion”.",
     overrides: ({ on }) => ({
       on: {
@@ -275,7 +282,8 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "promises-outlive-a-leadership",
-    says: "A deposed leader keeps its pending produce requests and may acknowledge records it has since truncated.",
+    description:
+      "A deposed leader keeps its pending produce requests and may acknowledge records it has since truncated.",
     seen: "A common bug: pending requests aren't canceled when leadership moves.",
     overrides: ({ replies }) => ({
       replies: {
@@ -298,7 +306,7 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "one-time-limit-for-all",
-    says: "A record's delivery timeout isn't restarted when its turn comes, so the producer gives up early.",
+    description: "A record's delivery timeout isn't restarted when its turn comes, so the producer gives up early.",
     seen: "A common bug: starting a timer once instead of for each request.",
     overrides: ({ replies }) => ({
       replies: {
@@ -319,7 +327,8 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "begins-at-the-beginning",
-    says: "A consumer that takes over a partition doesn't fetch the committed offset, so it reprocesses everything.",
+    description:
+      "A consumer that takes over a partition doesn't fetch the committed offset, so it reprocesses everything.",
     seen: "Kafka's auto.offset.reset=earliest, when offsets were never committed or have expired.",
     overrides: ({ replies }) => ({
       replies: {
@@ -338,7 +347,8 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "quick-restart-unnoticed",
-    says: "A leader that restarts within its session stays leader in the same epoch, even though it has lost its pending requests.",
+    description:
+      "A leader that restarts within its session stays leader in the same epoch, even though it has lost its pending requests.",
     seen: "KIP-903, “Replicas with stale broker epoch should not be allowed to join the ISR”, distinguishes broker restarts for cases like this.",
     overrides: ({ on }) => ({
       on: {
@@ -361,12 +371,12 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
   },
   {
     id: "log-not-durable",
-    says: "Records are acknowledged before they're on disk.",
+    description: "Records are acknowledged before they're on disk.",
     seen: "By default, Kafka leaves fsync to the operating system, so machines that lose power together lose acknowledged records.",
     overrides: () => ({
       durable: ["boots", "cluster", "group", "offsets", "lastRequests", "producerEpoch", "processed"],
     }),
-    report: { says: "NATS, tested by Jepsen in 2025", url: "https://jepsen.io/analyses/nats-2.12.1" },
+    report: { description: "NATS, tested by Jepsen in 2025", url: "https://jepsen.io/analyses/nats-2.12.1" },
     shows: scene(
       { nodes: 6, shown: [140, 400] },
       call(150, "c1 publish n5 k0"),
@@ -375,8 +385,8 @@ export const partitionedLogBugs: readonly KnownBug<LogState, Requests, Replies, 
     card: {
       property: "acknowledged-stays",
       title: "Three replicas, all in memory",
-      harm: "There's a brief power outage, and your record is gone.",
-      says: "Three servers have A in memory when the power fails. They restart with empty logs.",
+      impact: "There's a brief power outage, and your record is gone.",
+      description: "Three servers have A in memory when the power fails. They restart with empty logs.",
     },
   },
 ];

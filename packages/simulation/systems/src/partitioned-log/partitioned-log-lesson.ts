@@ -26,22 +26,26 @@ export const partitionedLogLesson = defineLesson<LogState, Requests | Replies>({
     {
       at: 140,
       title: "Written once",
-      says: "Server 5 sends A to the partition's leader. The followers fetch it, and the producer gets an acknowledgment once all in-sync replicas have it.",
+      description:
+        "Server 5 sends A to the partition's leader. The followers fetch it, and the producer gets an acknowledgment once all in-sync replicas have it.",
     },
     {
       at: 250,
       title: "Consumed in order",
-      says: "Consumers only get committed records, so nothing they've read can disappear. Each consumer tracks its offset.",
+      description:
+        "Consumers only get committed records, so nothing they've read can disappear. Each consumer tracks its offset.",
     },
     {
       at: 390,
       title: "The leader crashes",
-      says: "B is in the log when server 2 crashes. The controller picks a new leader from the in-sync replicas.",
+      description:
+        "B is in the log when server 2 crashes. The controller picks a new leader from the in-sync replicas.",
     },
     {
       at: 690,
       title: "Nothing is lost",
-      says: "C goes to the new leader. Consumers resume from their offsets and see all records in the same order.",
+      description:
+        "C goes to the new leader. Consumers resume from their offsets and see all records in the same order.",
     },
   ],
   mistakes: toLessonCards(partitionedLogBugs),
@@ -57,8 +61,8 @@ export const partitionedLogLesson = defineLesson<LogState, Requests | Replies>({
     if (lost >= 0) {
       const name = getLabel(run.history[lost]!.input);
       return [
-        { says: `${name} is written`, answer: lost },
-        { says: `${name} is gone`, effect: lost },
+        { description: `${name} is written`, answer: lost },
+        { description: `${name} is gone`, effect: lost },
       ];
     }
     const processed = states.flatMap((state) =>
@@ -67,9 +71,9 @@ export const partitionedLogLesson = defineLesson<LogState, Requests | Replies>({
     const skipped = run.history.findIndex(({ input }) => !processed.includes(Number(input)));
     const name = getLabel(run.history[skipped]!.input);
     return [
-      { says: `${name} is written`, answer: skipped },
+      { description: `${name} is written`, answer: skipped },
       {
-        says: `skips ${name}`,
+        description: `skips ${name}`,
         node: states.findIndex((state) => state.role === "application" && state.positions.has(lessonPartition)),
         who: "server",
       },
@@ -86,11 +90,11 @@ export const partitionedLogLesson = defineLesson<LogState, Requests | Replies>({
       node(state, node) {
         if (state.role === "controller") {
           const { leader, epoch } = state.cluster.partitions.get(lessonPartition)!;
-          return { waits: true, says: `${leader.slice(1)} leads`, tone: epoch };
+          return { waits: true, description: `${leader.slice(1)} leads`, tone: epoch };
         }
         if (state.role === "application") {
           return {
-            says: state.positions.has(lessonPartition) ? "producer, consumer" : "producer",
+            description: state.positions.has(lessonPartition) ? "producer, consumer" : "producer",
             items: state.processed
               .filter(([partition, , value]) => partition === lessonPartition && getLabel(value) !== "")
               .map(([, , value]) => ({ text: getLabel(value), tone: 2 })),
@@ -102,7 +106,7 @@ export const partitionedLogLesson = defineLesson<LogState, Requests | Replies>({
         return {
           tone: leadership?.epoch ?? 0,
           leads: isLeader,
-          ...(isLeader ? { says: "leader" } : {}),
+          ...(isLeader ? { description: "leader" } : {}),
           items: replica.log
             .map(({ value, leaderEpoch }, offset) => ({
               text: getLabel(value),

@@ -45,7 +45,7 @@ const reprocessed: Metric = {
 
 const partitionDown: Metric = {
   label: "time a partition has no leader",
-  lasts: () => (_node, nodes) => {
+  duration: () => (_node, nodes) => {
     const hasLeader = (partition: number): boolean =>
       nodes.some(({ name, up, state }) => up && state.role === "broker" && state.known.get(partition)?.leader === name);
     return listPartitions(getController(nodes)).some((partition) => !hasLeader(partition));

@@ -227,7 +227,8 @@ function hasConverged(core: readonly Observed<LogState>[]): boolean {
 export const correctSystem: CorrectSystem<LogState, Requests, Replies, LogConfig> = {
   id: "partitioned-log",
   title: "Partitioned log with consumer group and idempotent producers (Kafka)",
-  says: "Producers write each record once, in order, to replicated partitions. A consumer group divides up the partitions and processes each record at least once.",
+  description:
+    "Producers write each record once, in order, to replicated partitions. A consumer group divides up the partitions and processes each record at least once.",
   leavesOut:
     "The controller and group coordinator are one node with a durable disk, not a replicated service. Transactions, retention, batches, segments, and client-side partition assignment. Brokers don't lose their disks.",
   source:
@@ -271,7 +272,7 @@ export const correctSystem: CorrectSystem<LogState, Requests, Replies, LogConfig
     processedOnce,
     committedIsNotRedelivered,
   ],
-  chaos: milliseconds(700),
+  faultDuration: milliseconds(700),
   recovers: { within: seconds(3), settled: hasConverged },
   prompt: { answers: milliseconds(300), settles: milliseconds(120) },
   settings: {

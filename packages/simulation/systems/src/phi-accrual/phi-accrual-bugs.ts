@@ -17,7 +17,7 @@ function withWallClock(state: PhiState, ctx: Context<PhiMessage, PhiReply>, acti
 export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, PhiConfig>[] = [
   {
     id: "outage-in-the-window",
-    says: "An outage is sampled like any other heartbeat interval, so the next crash is detected much later.",
+    description: "An outage is sampled like any other heartbeat interval, so the next crash is detected much later.",
     seen: "The paper's formula samples every interval. Akka's and Cassandra's detectors exclude such gaps.",
     config: { maxGap: seconds(1_000) },
     shows: scene(
@@ -29,21 +29,23 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
     card: {
       property: "silence-is-suspected",
       title: "Outages skew the estimate",
-      harm: "A server is down for a long time, and nobody notices.",
-      says: "Server 3 was down for a while, and the others count that as a normal heartbeat interval. When it goes down again, they still trust it.",
+      impact: "A server is down for a long time, and nobody notices.",
+      description:
+        "Server 3 was down for a while, and the others count that as a normal heartbeat interval. When it goes down again, they still trust it.",
     },
   },
   {
     id: "no-floor-under-the-deviation",
-    says: "A sender whose heartbeats have been very regular is suspected after a tiny delay.",
+    description: "A sender whose heartbeats have been very regular is suspected after a tiny delay.",
     seen: "The paper's formula. Akka's detector sets a minimum standard deviation to prevent this.",
     config: { minDeviation: 1 },
   },
   {
     id: "silence-by-time-of-day",
-    says: "Intervals are measured with the wall clock, so when the clock is adjusted, every node seems to have been silent.",
+    description:
+      "Intervals are measured with the wall clock, so when the clock is adjusted, every node seems to have been silent.",
     seen: "A common bug: timeouts use the wall clock instead of a monotonic clock.",
-    report: { says: "Hazelcast, pull request 4226", url: "https://github.com/hazelcast/hazelcast/pull/4226" },
+    report: { description: "Hazelcast, pull request 4226", url: "https://github.com/hazelcast/hazelcast/pull/4226" },
     overrides: ({ start, on, timers }) => ({
       start: (state, ctx) => withWallClock(state, ctx, () => start(state, ctx)),
       on: { heartbeat: (state, message, ctx) => withWallClock(state, ctx, () => on.heartbeat(state, message, ctx)) },
@@ -59,13 +61,13 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
     card: {
       property: "suspected-after-silence",
       title: "Timeouts use the wall clock",
-      harm: "All healthy servers are suspected at once.",
-      says: "Server 1's clock jumps forward. Every other server now seems to have been silent for that long.",
+      impact: "All healthy servers are suspected at once.",
+      description: "Server 1's clock jumps forward. Every other server now seems to have been silent for that long.",
     },
   },
   {
     id: "late-heartbeats-count",
-    says: "Duplicate and late heartbeats count as signs of life.",
+    description: "Duplicate and late heartbeats count as signs of life.",
     seen: "A common bug when heartbeats have no sequence number.",
     overrides: ({ on }) => ({
       on: {
@@ -84,13 +86,15 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
   },
   {
     id: "life-not-on-disk",
-    says: "A restarted node numbers its heartbeats from one again in the same incarnation, so the others treat them as stale.",
+    description:
+      "A restarted node numbers its heartbeats from one again in the same incarnation, so the others treat them as stale.",
     seen: "A common bug: a sequence number without an epoch.",
     overrides: () => ({ durable: [] }),
   },
   {
     id: "heartbeats-compared-without-life",
-    says: "Heartbeats are compared by sequence number only, so a restarted node is ignored until it has sent as many as before its crash.",
+    description:
+      "Heartbeats are compared by sequence number only, so a restarted node is ignored until it has sent as many as before its crash.",
     seen: "A common bug: the epoch is sent, but the receiver ignores it.",
     overrides: ({ on }) => ({
       on: {
@@ -104,7 +108,7 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
   },
   {
     id: "names-the-longest-silent",
-    says: "A node reports only one suspect, even if there are more.",
+    description: "A node reports only one suspect, even if there are more.",
     seen: "A common bug: failover code that handles one failure at a time.",
     overrides: () => ({
       on: {
@@ -125,13 +129,13 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
     card: {
       property: "suspects-are-named",
       title: "One failure at a time",
-      harm: "Two servers are down, but only one is reported.",
-      says: "Servers 2 and 3 are down. The response only lists the one that has been silent longer.",
+      impact: "Two servers are down, but only one is reported.",
+      description: "Servers 2 and 3 are down. The response only lists the one that has been silent longer.",
     },
   },
   {
     id: "suspects-for-good",
-    says: "A suspected node stays suspected after its heartbeats resume.",
+    description: "A suspected node stays suspected after its heartbeats resume.",
     seen: "A common bug: the detector stores a flag instead of computing a suspicion level, as the paper does.",
     overrides: ({ on }) => ({
       on: {
@@ -147,8 +151,8 @@ export const phiAccrualBugs: readonly KnownBug<PhiState, PhiMessage, PhiReply, P
     card: {
       property: "recovers",
       title: "Once suspected, always suspected",
-      harm: "A server recovers but never gets work again.",
-      says: "Server 3 was down and is back. The others receive its heartbeats again but still suspect it.",
+      impact: "A server recovers but never gets work again.",
+      description: "Server 3 was down and is back. The others receive its heartbeats again but still suspect it.",
     },
   },
 ];

@@ -26,22 +26,26 @@ export const phiAccrualLesson = defineLesson<PhiState, Body>({
     {
       at: 200,
       title: "Regular heartbeats",
-      says: "Each server sends periodic heartbeats. The others measure the intervals between them to learn what's normal.",
+      description:
+        "Each server sends periodic heartbeats. The others measure the intervals between them to learn what's normal.",
     },
     {
       at: 292,
       title: "Silence",
-      says: "Server 3 is down. Its heartbeats were always on time, so missing three is enough to make it a suspect.",
+      description:
+        "Server 3 is down. Its heartbeats were always on time, so missing three is enough to make it a suspect.",
     },
     {
       at: 412,
       title: "Network jitter",
-      says: "Server 3 is back, but some of its heartbeats are now delayed. The others adapt to the longer intervals.",
+      description:
+        "Server 3 is back, but some of its heartbeats are now delayed. The others adapt to the longer intervals.",
     },
     {
       at: 1090,
       title: "A longer timeout",
-      says: "Server 3 is down again. The same silence is now weaker evidence, so the others wait more than twice as long to suspect it.",
+      description:
+        "Server 3 is down again. The same silence is now weaker evidence, so the others wait more than twice as long to suspect it.",
     },
   ],
   mistakes: toLessonCards(phiAccrualBugs),
@@ -49,8 +53,8 @@ export const phiAccrualLesson = defineLesson<PhiState, Body>({
     const suspects = run.history[0]!.output as readonly string[];
     const misjudged = run.nodes.findIndex(({ name, up }) => up === suspects.includes(name));
     return [
-      { says: `is ${run.nodes[misjudged]!.up ? "up" : "down"}`, node: misjudged, who: "server" },
-      { says: formatSuspects(suspects), answer: 0 },
+      { description: `is ${run.nodes[misjudged]!.up ? "up" : "down"}`, node: misjudged, who: "server" },
+      { description: formatSuspects(suspects), answer: 0 },
     ];
   },
   looks: () => ({

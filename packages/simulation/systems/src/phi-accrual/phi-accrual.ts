@@ -143,7 +143,7 @@ type LastHeartbeat = Pick<MonitoredPeer, "life" | "beat" | "suspected"> & { read
 /** Checks each node's view of a peer against how long the peer has really been silent. */
 const checkAgainstSilence = (
   id: string,
-  says: string,
+  description: string,
   isViolation: (
     silence: Microseconds,
     current: MonitoredPeer,
@@ -152,7 +152,7 @@ const checkAgainstSilence = (
   ) => boolean,
 ): Property<State> => ({
   id,
-  says,
+  description,
   formerWording: silenceWording,
   watch() {
     // A restart resets the node's state, so it starts monitoring its peers from scratch.
@@ -194,7 +194,7 @@ const silenceIsSuspected = checkAgainstSilence(
 
 const suspectsAreReported: Property<PhiState> = {
   id: "suspects-are-named",
-  says: "A node that's queried for its suspects reports exactly the nodes it suspects.",
+  description: "A node that's queried for its suspects reports exactly the nodes it suspects.",
   formerWording: reportedSuspectsWording,
   watch:
     () =>
@@ -231,7 +231,8 @@ function createWorkload(size: WorkloadSize): Workload<PhiRequest, PhiReply> {
 export const correctSystem: CorrectSystem<State, PhiMessage, PhiReply, PhiConfig> = {
   id: "phi-accrual",
   title: "φ accrual failure detector",
-  says: "Each node computes a suspicion level for every peer from that peer's past heartbeat intervals. The application chooses the threshold.",
+  description:
+    "Each node computes a suspicion level for every peer from that peer's past heartbeat intervals. The application chooses the threshold.",
   leavesOut: "Per-application thresholds: there's only one threshold.",
   source: "Hayashibara, Défago, Yared, Katayama, The φ Accrual Failure Detector, SRDS 2004",
   node: phiAccrual,

@@ -24,9 +24,9 @@ export const primaryBackupBugs: readonly KnownBug<
 >[] = [
   {
     id: "answers-before-the-backup",
-    says: "The primary replies first and updates its backup afterward.",
+    description: "The primary replies first and updates its backup afterward.",
     seen: "Asynchronous replication mistaken for synchronous, a common database setting.",
-    report: { says: "Redis, tested by Jepsen in 2013", url: "https://aphyr.com/posts/283-jepsen-redis" },
+    report: { description: "Redis, tested by Jepsen in 2013", url: "https://aphyr.com/posts/283-jepsen-redis" },
     overrides: ({ on }) => ({
       on: {
         write(state, message, ctx) {
@@ -45,16 +45,18 @@ export const primaryBackupBugs: readonly KnownBug<
     card: {
       property: "linearizable",
       title: "Acknowledge first, replicate later",
-      harm: "The primary is partitioned, and your write is gone.",
-      says: "Server 2 acknowledges B before its backup has it, and is partitioned just then. The backup takes over with A.",
+      impact: "The primary is partitioned, and your write is gone.",
+      description:
+        "Server 2 acknowledges B before its backup has it, and is partitioned just then. The backup takes over with A.",
     },
   },
   {
     id: "goes-on-alone",
-    says: "If the backup doesn't reply in time, the primary continues without it. Writes acknowledged after that are lost if the primary fails.",
+    description:
+      "If the backup doesn't reply in time, the primary continues without it. Writes acknowledged after that are lost if the primary fails.",
     seen: "MySQL's semisynchronous replication, which reverts to asynchronous after rpl_semi_sync_source_timeout",
     report: {
-      says: "MySQL's semisynchronous replication, after its timeout",
+      description: "MySQL's semisynchronous replication, after its timeout",
       url: "https://docs.oracle.com/cd/E17952_01/mysql-9.4-en/replication-semisync-interface.html",
     },
     overrides: ({ timers }) => ({
@@ -75,16 +77,18 @@ export const primaryBackupBugs: readonly KnownBug<
     card: {
       property: "linearizable",
       title: "The primary continues alone",
-      harm: "The primary continues without its backup, and your write is gone with it.",
-      says: "Server 2 is partitioned from its backup but still acknowledges B. Server 3 takes over without ever receiving B.",
+      impact: "The primary continues without its backup, and your write is gone with it.",
+      description:
+        "Server 2 is partitioned from its backup but still acknowledges B. Server 3 takes over without ever receiving B.",
     },
   },
   {
     id: "reads-without-the-backup",
-    says: "A primary serves reads without contacting its backup, so a primary that doesn't know it was replaced returns stale values.",
+    description:
+      "A primary serves reads without contacting its backup, so a primary that doesn't know it was replaced returns stale values.",
     seen: "A common optimization: assuming that the primary always has the latest value.",
     report: {
-      says: "MongoDB, tested by Jepsen in 2015",
+      description: "MongoDB, tested by Jepsen in 2015",
       url: "https://aphyr.com/posts/322-jepsen-mongodb-stale-reads",
     },
     overrides: ({ on }) => ({
@@ -106,13 +110,14 @@ export const primaryBackupBugs: readonly KnownBug<
     card: {
       property: "linearizable",
       title: "The old primary serves local reads",
-      harm: "You get a stale read after a newer write was acknowledged.",
-      says: "Server 3 has taken over and acknowledged B. Server 2 is partitioned, still thinks it's primary, and returns A.",
+      impact: "You get a stale read after a newer write was acknowledged.",
+      description:
+        "Server 3 has taken over and acknowledged B. Server 2 is partitioned, still thinks it's primary, and returns A.",
     },
   },
   {
     id: "backup-takes-from-anyone",
-    says: "A backup accepts updates from the primary of another view.",
+    description: "A backup accepts updates from the primary of another view.",
     seen: "A common omission: messages carry no view number.",
     overrides: () => ({
       on: {
@@ -133,9 +138,10 @@ export const primaryBackupBugs: readonly KnownBug<
   },
   {
     id: "confirms-before-the-transfer",
-    says: "A primary acknowledges a view before the state transfer to its backup is done, so the backup may be promoted without the state.",
+    description:
+      "A primary acknowledges a view before the state transfer to its backup is done, so the backup may be promoted without the state.",
     seen: "A common misreading: a server is treated as a backup as soon as the view names it.",
-    report: { says: "Redis, pull request 15680", url: "https://github.com/redis/redis/pull/15680" },
+    report: { description: "Redis, pull request 15680", url: "https://github.com/redis/redis/pull/15680" },
     overrides: () => ({
       timers: {
         ping(state, _data, ctx) {
@@ -155,13 +161,14 @@ export const primaryBackupBugs: readonly KnownBug<
     card: {
       property: "linearizable",
       title: "An empty backup is promoted",
-      harm: "Two servers fail one after the other, and your write is gone.",
-      says: "Server 4 is the new backup and is still waiting for its state transfer. The primary crashes, and server 4 takes over with no data.",
+      impact: "Two servers fail one after the other, and your write is gone.",
+      description:
+        "Server 4 is the new backup and is still waiting for its state transfer. The primary crashes, and server 4 takes over with no data.",
     },
   },
   {
     id: "service-does-not-wait",
-    says: "The view service moves to the next view before the primary has acknowledged the current one.",
+    description: "The view service moves to the next view before the primary has acknowledged the current one.",
     seen: "A common omission: the service reacts only to missing pings.",
     overrides: ({ timers }) => ({
       timers: {
@@ -174,7 +181,8 @@ export const primaryBackupBugs: readonly KnownBug<
   },
   {
     id: "dead-primary-as-backup",
-    says: "If the primary dies, it swaps roles with the backup even though another server is available, so no updates are accepted until it returns.",
+    description:
+      "If the primary dies, it swaps roles with the backup even though another server is available, so no updates are accepted until it returns.",
     seen: "A common bug: a failover that only swaps two roles.",
     overrides: ({ on }) => ({
       on: {
@@ -196,7 +204,7 @@ export const primaryBackupBugs: readonly KnownBug<
   },
   {
     id: "copies-are-carried-out",
-    says: "If the network duplicates a request, it's executed twice.",
+    description: "If the network duplicates a request, it's executed twice.",
     seen: "A common bug: assuming that every request arrives exactly once.",
     overrides: ({ on }) => ({
       on: {
@@ -217,9 +225,9 @@ export const primaryBackupBugs: readonly KnownBug<
   },
   {
     id: "data-not-durable",
-    says: "A server loses its data in a crash but keeps its role in the view.",
+    description: "A server loses its data in a crash but keeps its role in the view.",
     seen: "A common bug: the view is on disk, but the data isn't.",
-    report: { says: "Valkey, issue 579", url: "https://github.com/valkey-io/valkey/issues/579" },
+    report: { description: "Valkey, issue 579", url: "https://github.com/valkey-io/valkey/issues/579" },
     overrides: () => ({ durable: ["service", "view", "seen"] }),
     shows: scene(
       { nodes: 4, shown: [110, 240] },
@@ -230,13 +238,15 @@ export const primaryBackupBugs: readonly KnownBug<
     card: {
       property: "linearizable",
       title: "Stored in memory only",
-      harm: "One server restarts, and your write is gone.",
-      says: "Server 2 has A only in memory, and restarts before anyone notices. It's still primary, but it has no data.",
+      impact: "One server restarts, and your write is gone.",
+      description:
+        "Server 2 has A only in memory, and restarts before anyone notices. It's still primary, but it has no data.",
     },
   },
   {
     id: "forwarded-forgotten",
-    says: "After a crash, a primary forgets what it forwarded and reuses the sequence number for another update. Its backup keeps the first update.",
+    description:
+      "After a crash, a primary forgets what it forwarded and reuses the sequence number for another update. Its backup keeps the first update.",
     seen: "A common bug: assuming that pending operations end with the client's connection.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -256,7 +266,8 @@ export const primaryBackupBugs: readonly KnownBug<
   },
   {
     id: "requests-forgotten",
-    says: "After a crash, a server forgets which requests it executed, so a late duplicate overwrites newer writes.",
+    description:
+      "After a crash, a server forgets which requests it executed, so a late duplicate overwrites newer writes.",
     seen: "A common bug; Lee et al., RIFL (SOSP 2015), make deduplication records as durable as the data.",
     overrides: () => ({ durable: ["service", "view", "data"] }),
     // The primary forgets its completed requests in a crash, and executes a duplicate again.

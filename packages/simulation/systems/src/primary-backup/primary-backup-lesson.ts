@@ -20,27 +20,31 @@ export const primaryBackupLesson = defineLesson<PrimaryBackupState, PrimaryBacku
     {
       at: 110,
       title: "The backup has it first",
-      says: "Server 2 is primary, and a client writes A. The write is acknowledged only once the backup, server 3, has it too, so one crash can't lose it.",
+      description:
+        "Server 2 is primary, and a client writes A. The write is acknowledged only once the backup, server 3, has it too, so one crash can't lose it.",
     },
     {
       at: 164,
       title: "The primary crashes",
-      says: "The view service stops getting pings from server 2. It promotes the backup, which has every acknowledged write.",
+      description:
+        "The view service stops getting pings from server 2. It promotes the backup, which has every acknowledged write.",
     },
     {
       at: 268,
       title: "A new backup",
-      says: "Server 4 becomes the new backup and receives a state transfer. Clients have to wait for it, or the next crash could lose acknowledged writes.",
+      description:
+        "Server 4 becomes the new backup and receives a state transfer. Clients have to wait for it, or the next crash could lose acknowledged writes.",
     },
     {
       at: 352,
       title: "Back to normal",
-      says: "B goes to both servers, just as A did. Every acknowledged write is on two replicas.",
+      description: "B goes to both servers, just as A did. Every acknowledged write is on two replicas.",
     },
     {
       at: 412,
       title: "The old primary is back",
-      says: "Server 2 still thinks it's primary. That's harmless: its backup would reject its requests, and the view service tells it who took over.",
+      description:
+        "Server 2 still thinks it's primary. That's harmless: its backup would reject its requests, and the view service tells it who took over.",
     },
   ],
   mistakes: toLessonCards(primaryBackupBugs),
@@ -48,12 +52,13 @@ export const primaryBackupLesson = defineLesson<PrimaryBackupState, PrimaryBacku
     const getLabel = createKeyValueLabeler(history);
     return {
       node({ service, view, data }, node) {
-        if (node === 0) return { tone: service.view.number, waits: true, says: `sets view ${service.view.number}` };
+        if (node === 0)
+          return { tone: service.view.number, waits: true, description: `sets view ${service.view.number}` };
         const name = `n${node + 1}`;
         const role = view.primary === name ? "primary" : view.backup === name ? "backup" : undefined;
         return {
           tone: view.number,
-          ...(role === undefined ? {} : { says: role }),
+          ...(role === undefined ? {} : { description: role }),
           ...(role === "primary" ? { leads: true } : {}),
           ...(data.value === null ? {} : { items: [{ text: getLabel(data.value), tone: data.view }] }),
         };

@@ -70,7 +70,7 @@ describe("primary-backup replication", () => {
   });
 
   it("waits for the view if a crash persisted the data without it (regression, seed 95155)", () => {
-    expect(runSystem(primaryBackupSystem, { seed: 95_155 }).says).toBe("All properties hold.");
+    expect(runSystem(primaryBackupSystem, { seed: 95_155 }).message).toBe("All properties hold.");
   });
 
   it("only applies a compare-and-set if the value matches", () => {

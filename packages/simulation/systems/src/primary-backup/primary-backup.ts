@@ -296,7 +296,7 @@ const formatView = ({ number, primary, backup }: View): string =>
 const backupHasWriteBeforeAck: Property<PrimaryBackupState> = {
   id: "the-backup-has-it-first",
   kind: "step",
-  says: "An operation takes effect at the primary only when its backup has it.",
+  description: "An operation takes effect at the primary only when its backup has it.",
   formerWording: backupFirstWording,
   watch() {
     let last: Data | undefined;
@@ -319,13 +319,14 @@ export const correctSystem: CorrectSystem<
 > = {
   id: "primary-backup",
   title: "Primary-backup with a view service",
-  says: "The primary replies once the backup has the update. A view service replaces any server that stops sending pings.",
+  description:
+    "The primary replies once the backup has the update. A view service replaces any server that stops sending pings.",
   leavesOut:
     "The view service is a single node, so there's no failover while it's down. The data is a single register.",
   source: "Budhiraja, Marzullo, Schneider, Toueg, The Primary-Backup Approach (1993)",
   node: primaryBackup,
   config: { ping: milliseconds(30), deadAfter: milliseconds(100) },
-  nodes: { default: 4, min: 3, max: 6, says: "n1 is the view service, and the rest are servers." },
+  nodes: { default: 4, min: 3, max: 6, description: "n1 is the view service, and the rest are servers." },
   clients: 3,
   operations: 10,
   workload: ({ nodes, clients, operations }) =>

@@ -8,11 +8,11 @@ import type { QuorumConfig, QuorumReply, QuorumRequest, QuorumState } from "./qu
 export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, QuorumReply, QuorumConfig>[] = [
   {
     id: "no-read-repair",
-    says: "A read returns its value without first writing it back to a quorum.",
+    description: "A read returns its value without first writing it back to a quorum.",
     seen: "Attiya, Bar-Noy, Dolev (1995), section 3: the reason for the reader's second phase",
     config: { readRepair: false },
     report: {
-      says: "Cassandra’s documentation, which explains why its reads wait for the repair",
+      description: "Cassandra’s documentation, which explains why its reads wait for the repair",
       url: "https://cassandra.apache.org/doc/latest/operating/read_repair.html",
     },
     shows: scene(
@@ -29,13 +29,14 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     card: {
       property: "linearizable",
       title: "No read repair",
-      harm: "The new value appears, and then the old one is back.",
-      says: "Only server 1 has C, and one client reads it there. The next client reads from server 2 and gets B.",
+      impact: "The new value appears, and then the old one is back.",
+      description:
+        "Only server 1 has C, and one client reads it there. The next client reads from server 2 and gets B.",
     },
   },
   {
     id: "repairs-in-the-background",
-    says: "A read returns immediately and repairs in the background, so the next read may beat the repair.",
+    description: "A read returns immediately and repairs in the background, so the next read may beat the repair.",
     seen: "Cassandra's documentation, “Expectation of Monotonic Quorum Reads”, explains why its read repair blocks",
     overrides: (correct) => ({
       replies: {
@@ -60,13 +61,13 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
   },
   {
     id: "write-quorum-too-small",
-    says: "A write is acknowledged once one node has it, so a read quorum may miss it.",
+    description: "A write is acknowledged once one node has it, so a read quorum may miss it.",
     seen: "A common configuration in stores with tunable quorums: W + R is not greater than N.",
     config: { write: 1 },
   },
   {
     id: "read-quorum-too-small",
-    says: "An operation queries only one node for the latest version.",
+    description: "An operation queries only one node for the latest version.",
     seen: "A common configuration in stores with tunable quorums: R = 1.",
     config: { read: 1 },
     shows: scene(
@@ -79,13 +80,13 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     card: {
       property: "linearizable",
       title: "A read quorum of one",
-      harm: "You get a stale read after a newer write was acknowledged.",
-      says: "Two of the three servers have B. The client reads from the third, which doesn't query the others.",
+      impact: "You get a stale read after a newer write was acknowledged.",
+      description: "Two of the three servers have B. The client reads from the third, which doesn't query the others.",
     },
   },
   {
     id: "version-not-durable",
-    says: "After a crash, a node loses writes it had acknowledged.",
+    description: "After a crash, a node loses writes it had acknowledged.",
     seen: "A common bug: acknowledging a write before it's on disk.",
     overrides: () => ({ durable: ["proposed", "lastWrites"] }),
     shows: scene(
@@ -100,13 +101,14 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     card: {
       property: "linearizable",
       title: "Stored in memory only",
-      harm: "One server crashes, and your write is gone.",
-      says: "Servers 1 and 2 have B and acknowledge it. Then server 2 crashes and loses B, and server 1 is partitioned.",
+      impact: "One server crashes, and your write is gone.",
+      description:
+        "Servers 1 and 2 have B and acknowledge it. Then server 2 crashes and loses B, and server 1 is partitioned.",
     },
   },
   {
     id: "proposed-not-durable",
-    says: "A node assigns the same version to two values, one before a crash and one after.",
+    description: "A node assigns the same version to two values, one before a crash and one after.",
     seen: "Lynch and Shvartsman (1997) keep tags on stable storage; a common omission",
     overrides: () => ({ durable: ["version", "value", "lastWrites"] }),
     // Only node 3 has the first write. The second reuses its version, so reads flip between the two values.
@@ -122,7 +124,8 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
   },
   {
     id: "copies-are-carried-out",
-    says: "If the network duplicates a write, it's executed twice, so its value comes back after being overwritten.",
+    description:
+      "If the network duplicates a write, it's executed twice, so its value comes back after being overwritten.",
     seen: "A common bug: assuming that a write is idempotent because it sets a value.",
     overrides: (correct) => ({
       on: {
@@ -132,7 +135,10 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
         },
       },
     }),
-    report: { says: "etcd’s Java client, tested by Jepsen in 2024", url: "https://jepsen.io/analyses/jetcd-0.8.2" },
+    report: {
+      description: "etcd’s Java client, tested by Jepsen in 2024",
+      url: "https://jepsen.io/analyses/jetcd-0.8.2",
+    },
     shows: scene(
       { nodes: 3, shown: [0, 210] },
       call(10, "c1 write n1"),
@@ -143,13 +149,14 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     card: {
       property: "linearizable",
       title: "No deduplication",
-      harm: "An old value comes back after a newer one was acknowledged.",
-      says: "The network delivers the request for A a second time, after B was acknowledged. The servers write A again.",
+      impact: "An old value comes back after a newer one was acknowledged.",
+      description:
+        "The network delivers the request for A a second time, after B was acknowledged. The servers write A again.",
     },
   },
   {
     id: "stores-whatever-comes",
-    says: "A node accepts every version it receives, even older ones.",
+    description: "A node accepts every version it receives, even older ones.",
     seen: "A common bug: last message wins.",
     overrides: () => ({
       on: {
@@ -162,7 +169,7 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
       },
     }),
     report: {
-      says: "RabbitMQ Stream S3, pull request 241",
+      description: "RabbitMQ Stream S3, pull request 241",
       url: "https://github.com/amazon-mq/rabbitmq-stream-s3/pull/241",
     },
     shows: scene(
@@ -177,8 +184,9 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     card: {
       property: "linearizable",
       title: "The last message wins",
-      harm: "An old value comes back after a newer one was acknowledged.",
-      says: "A is delayed on its way to server 3 and arrives after B. Server 3 doesn't compare versions, so it overwrites B with A.",
+      impact: "An old value comes back after a newer one was acknowledged.",
+      description:
+        "A is delayed on its way to server 3 and arrives after B. Server 3 doesn't compare versions, so it overwrites B with A.",
     },
   },
 ];

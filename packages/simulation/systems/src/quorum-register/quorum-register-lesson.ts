@@ -24,27 +24,32 @@ export const quorumRegisterLesson = defineLesson<QuorumState, QuorumRequest | Qu
     {
       at: 0,
       title: "A quorum write",
-      says: "Server 1 queries the latest version and writes A as the next one. It acknowledges the write once two of the three servers have it.",
+      description:
+        "Server 1 queries the latest version and writes A as the next one. It acknowledges the write once two of the three servers have it.",
     },
     {
       at: 52,
       title: "A quorum read",
-      says: "A client reads from server 2, which compares its value with another server's. Any two quorums overlap, so the read always finds the latest version, A.",
+      description:
+        "A client reads from server 2, which compares its value with another server's. Any two quorums overlap, so the read always finds the latest version, A.",
     },
     {
       at: 98,
       title: "A server crashes",
-      says: "Server 2 crashes, but B still reaches a quorum. Server 2 comes back with a stale A, which is safe because every quorum includes a server with B.",
+      description:
+        "Server 2 crashes, but B still reaches a quorum. Server 2 comes back with a stale A, which is safe because every quorum includes a server with B.",
     },
     {
       at: 182,
       title: "A partial write",
-      says: "The network partitions before C is replicated, so its client gets no acknowledgment. Only server 1 has C.",
+      description:
+        "The network partitions before C is replicated, so its client gets no acknowledgment. Only server 1 has C.",
     },
     {
       at: 252,
       title: "Read repair",
-      says: "The next read finds C and writes it back to the others before returning. Every later read returns C too, and never B again.",
+      description:
+        "The next read finds C and writes it back to the others before returning. Every later read returns C too, and never B again.",
     },
   ],
   mistakes: toLessonCards(quorumRegisterBugs),
@@ -54,7 +59,7 @@ export const quorumRegisterLesson = defineLesson<QuorumState, QuorumRequest | Qu
       node: ({ value, version, coordinations }) => ({
         tone: version.counter,
         ...(value === null ? {} : { items: [{ text: getLabel(value), tone: version.counter }] }),
-        ...(coordinations.size > 0 ? { says: "coordinating" } : {}),
+        ...(coordinations.size > 0 ? { description: "coordinating" } : {}),
       }),
       message(body) {
         if (body.type === "query") return { text: "?" };

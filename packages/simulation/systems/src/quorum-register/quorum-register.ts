@@ -177,7 +177,7 @@ const pickLaterVersion = (a: Version, b: Version): Version =>
 const returnedValueIsOnQuorum: Property<QuorumState> = {
   id: "answered-is-stored",
   kind: "step",
-  says: "When a read or write completes, a majority holds its version or a newer one.",
+  description: "When a read or write completes, a majority holds its version or a newer one.",
   formerWording: storedValueWording,
   watch() {
     const versions = new Map<number | null, Version>([[null, noVersion]]);
@@ -212,7 +212,8 @@ const returnedValueIsOnQuorum: Property<QuorumState> = {
 export const correctSystem: CorrectSystem<QuorumState, QuorumRequest, QuorumReply, QuorumConfig> = {
   id: "quorum-register",
   title: "Quorum register (ABD)",
-  says: "Each operation contacts all nodes and waits for a majority to reply. A read writes back the value it found before returning.",
+  description:
+    "Each operation contacts all nodes and waits for a majority to reply. A read writes back the value it found before returning.",
   leavesOut:
     "Lost messages aren't retransmitted: the operation gets no response, and the client moves on to the next one.",
   source: "Attiya, Bar-Noy, Dolev (J. ACM 1995); Lynch and Shvartsman (FTCS 1997)",

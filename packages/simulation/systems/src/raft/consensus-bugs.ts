@@ -25,7 +25,8 @@ const votesTwice = scene(
 export const consensusBugs: readonly RaftBug[] = [
   {
     id: "commits-earlier-terms-by-counting",
-    says: "A leader treats an entry from an earlier term as committed as soon as a majority has it, but a later leader can still overwrite it.",
+    description:
+      "A leader treats an entry from an earlier term as committed as soon as a majority has it, but a later leader can still overwrite it.",
     seen: "Section 5.4.2 and figure 8 of the paper show why this is unsafe.",
     overrides: ({ on }) => ({
       on: {
@@ -50,7 +51,7 @@ export const consensusBugs: readonly RaftBug[] = [
   },
   {
     id: "vote-not-durable",
-    says: "A server forgets its vote when it restarts, then votes again in the same term.",
+    description: "A server forgets its vote when it restarts, then votes again in the same term.",
     seen: "A common shortcut. Figure 2 requires votedFor to be on stable storage.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -58,25 +59,26 @@ export const consensusBugs: readonly RaftBug[] = [
         start(state, ctx);
       },
     }),
-    report: { says: "goraft, issue 8", url: "https://github.com/goraft/raft/issues/8" },
+    report: { description: "goraft, issue 8", url: "https://github.com/goraft/raft/issues/8" },
     shows: votesTwice,
     card: {
       property: "linearizable",
       title: "A server forgets its vote",
-      harm: "Your write was acknowledged, but the next read doesn't see it.",
-      says: "Server 2 restarts and forgets that it voted for server 1. It votes for server 3 in the same term, so there are two leaders, and one of them doesn't have A.",
+      impact: "Your write was acknowledged, but the next read doesn't see it.",
+      description:
+        "Server 2 restarts and forgets that it voted for server 1. It votes for server 3 in the same term, so there are two leaders, and one of them doesn't have A.",
     },
   },
   {
     id: "term-not-durable",
-    says: "A restarted server goes back to term 0, so it votes and becomes leader in past terms.",
+    description: "A restarted server goes back to term 0, so it votes and becomes leader in past terms.",
     seen: "A common shortcut. Figure 2 requires currentTerm to be on stable storage.",
     overrides: () => ({ durable: ["log"] }),
     shows: votesTwice,
   },
   {
     id: "votes-for-any-log",
-    says: "Servers vote for candidates whose logs are behind, so the new leader is missing committed entries.",
+    description: "Servers vote for candidates whose logs are behind, so the new leader is missing committed entries.",
     seen: "Elections without the restriction in section 5.4.1.",
     overrides: ({ on }) => ({
       on: {
@@ -86,7 +88,7 @@ export const consensusBugs: readonly RaftBug[] = [
         },
       },
     }),
-    report: { says: "liferaft, issue 8", url: "https://github.com/markwylde/liferaft/issues/8" },
+    report: { description: "liferaft, issue 8", url: "https://github.com/markwylde/liferaft/issues/8" },
     shows: scene(
       { ...fiveServers, seed: 11, shown: [134, 320] },
       call(90, "c1 write n1"),
@@ -98,13 +100,15 @@ export const consensusBugs: readonly RaftBug[] = [
     card: {
       property: "linearizable",
       title: "No election restriction",
-      harm: "A new leader takes over, and your write is gone.",
-      says: "Server 5 was partitioned while B was committed. It becomes a candidate without B in its log, and the others vote for it.",
+      impact: "A new leader takes over, and your write is gone.",
+      description:
+        "Server 5 was partitioned while B was committed. It becomes a candidate without B in its log, and the others vote for it.",
     },
   },
   {
     id: "truncates-without-conflict",
-    says: "Every AppendEntries truncates the follower's log where its entries begin, even if they match, so a delayed message removes acknowledged entries.",
+    description:
+      "Every AppendEntries truncates the follower's log where its entries begin, even if they match, so a delayed message removes acknowledged entries.",
     seen: "A common misreading of step 3 of AppendEntries in figure 2, “if an existing entry conflicts”.",
     overrides: ({ on }) => ({
       on: {
@@ -130,7 +134,8 @@ export const consensusBugs: readonly RaftBug[] = [
   },
   {
     id: "stale-leaders-are-awaited",
-    says: "Messages from a deposed leader reset a server's election timer. As long as they arrive and the replies are lost, no new leader is elected.",
+    description:
+      "Messages from a deposed leader reset a server's election timer. As long as they arrive and the replies are lost, no new leader is elected.",
     seen: "Gjengset, “Students' Guide to Raft” (2016), lists resetting the timer on outdated AppendEntries among the most common bugs.",
     overrides: ({ on }) => ({
       on: {
@@ -152,7 +157,8 @@ export const consensusBugs: readonly RaftBug[] = [
   },
   {
     id: "commits-beyond-the-message",
-    says: "A follower commits up to the leader's commit index, even though its log is only known to match through the end of the message. The rest may be from another leader.",
+    description:
+      "A follower commits up to the leader's commit index, even though its log is only known to match through the end of the message. The rest may be from another leader.",
     seen: "ScyllaDB, issue 9965; atomix/copycat, issue 265.",
     overrides: ({ on }) => ({
       on: {
@@ -175,7 +181,7 @@ export const consensusBugs: readonly RaftBug[] = [
   },
   {
     id: "half-elects",
-    says: "Half of the members are enough to elect a leader, so a term can have two leaders.",
+    description: "Half of the members are enough to elect a leader, so a term can have two leaders.",
     seen: "An off-by-one with an even number of members: n / 2 instead of n / 2 + 1.",
     overrides: ({ on }) => ({
       on: {
@@ -186,7 +192,7 @@ export const consensusBugs: readonly RaftBug[] = [
         },
       },
     }),
-    report: { says: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
+    report: { description: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
     shows: scene(
       { nodes: 5, absent: 1, seed: 5, shown: [45, 330] },
       call(120, "c1 write n1"),
@@ -198,8 +204,9 @@ export const consensusBugs: readonly RaftBug[] = [
     card: {
       property: "linearizable",
       title: "Half the servers form a quorum",
-      harm: "There are two leaders at once, and a write that one of them acknowledged is gone.",
-      says: "The network partitions four servers into pairs, and each pair elects a leader. Server 1 acknowledges A, but server 4 has a different entry at that index, and its log wins.",
+      impact: "There are two leaders at once, and a write that one of them acknowledged is gone.",
+      description:
+        "The network partitions four servers into pairs, and each pair elects a leader. Server 1 acknowledges A, but server 4 has a different entry at that index, and its log wins.",
     },
   },
 ];

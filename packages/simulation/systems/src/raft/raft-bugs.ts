@@ -54,10 +54,11 @@ const afterReplication =
 const serviceBugs: readonly RaftBug[] = [
   {
     id: "reads-without-asking",
-    says: "A leader serves reads from its local state without checking with a majority that it's still the leader.",
+    description:
+      "A leader serves reads from its local state without checking with a majority that it's still the leader.",
     seen: "Section 8 of the paper warns about it.",
     config: { lease: seconds(1_000) },
-    report: { says: "etcd, issue 741", url: "https://github.com/etcd-io/etcd/issues/741" },
+    report: { description: "etcd, issue 741", url: "https://github.com/etcd-io/etcd/issues/741" },
     shows: scene(
       { ...fiveServers, seed: 867, shown: [384, 520] },
       call(90, "c1 write n1"),
@@ -69,13 +70,15 @@ const serviceBugs: readonly RaftBug[] = [
     card: {
       property: "linearizable",
       title: "The leader serves local reads",
-      harm: "You get a stale read after a newer write was acknowledged.",
-      says: "C is committed. A moment later, a client reads from server 5, which is partitioned, still thinks it's the leader, and returns B.",
+      impact: "You get a stale read after a newer write was acknowledged.",
+      description:
+        "C is committed. A moment later, a client reads from server 5, which is partitioned, still thinks it's the leader, and returns B.",
     },
   },
   {
     id: "reads-before-own-commit",
-    says: "A new leader serves reads before committing an entry from its own term, so it may miss the latest writes.",
+    description:
+      "A new leader serves reads before committing an entry from its own term, so it may miss the latest writes.",
     seen: "Section 8 of the paper, the first of two precautions; a common omission.",
     overrides: ({ on }) => ({
       on: {
@@ -97,7 +100,8 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "changes-members-before-own-commit",
-    says: "A new leader changes the membership before committing an entry from its own term, so two changes to the same configuration can have disjoint majorities.",
+    description:
+      "A new leader changes the membership before committing an entry from its own term, so two changes to the same configuration can have disjoint majorities.",
     seen: "The original algorithm in chapter 4 of the dissertation, which Ongaro corrected on raft-dev in 2015.",
     overrides: ({ on }) => ({
       on: {
@@ -125,7 +129,7 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "snapshot-without-last-entry",
-    says: "A snapshot omits the last entry it claims to cover, so a server that restores it loses that write.",
+    description: "A snapshot omits the last entry it claims to cover, so a server that restores it loses that write.",
     seen: "A common off-by-one in section 7: the index is incremented before the entry is applied.",
     overrides: ({ timers }) => ({
       timers: {
@@ -137,7 +141,7 @@ const serviceBugs: readonly RaftBug[] = [
         },
       },
     }),
-    report: { says: "etcd’s Raft example, issue 8091", url: "https://github.com/etcd-io/etcd/issues/8091" },
+    report: { description: "etcd’s Raft example, issue 8091", url: "https://github.com/etcd-io/etcd/issues/8091" },
     shows: scene(
       { ...fiveServers, seed: 3, shown: [176, 560] },
       call(90, "c1 write n1"),
@@ -149,13 +153,15 @@ const serviceBugs: readonly RaftBug[] = [
     card: {
       property: "linearizable",
       title: "The snapshot misses one write",
-      harm: "The servers restart, and your last write is gone.",
-      says: "The power fails everywhere for a moment, and the servers restart from their snapshots. The snapshots end one write too early, so C is missing.",
+      impact: "The servers restart, and your last write is gone.",
+      description:
+        "The power fails everywhere for a moment, and the servers restart from their snapshots. The snapshots end one write too early, so C is missing.",
     },
   },
   {
     id: "snapshot-with-latest-members",
-    says: "A snapshot contains the latest membership, committed or not, so that membership survives even if its log entry is overwritten.",
+    description:
+      "A snapshot contains the latest membership, committed or not, so that membership survives even if its log entry is overwritten.",
     seen: "canonical/raft, issue 250.",
     overrides: ({ timers }) => ({
       timers: {
@@ -182,7 +188,8 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "snapshot-discards-log",
-    says: "A server that installs a snapshot discards its whole log, including acknowledged entries after the snapshot.",
+    description:
+      "A server that installs a snapshot discards its whole log, including acknowledged entries after the snapshot.",
     seen: "Camunda, issue 6092; figure 13 of the paper, step 6, retains them.",
     overrides: ({ on }) => ({
       on: {
@@ -212,7 +219,8 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "old-answers-confirm-reads",
-    says: "A leader treats late replies to old heartbeats as proof that it's still the leader, and serves a stale read.",
+    description:
+      "A leader treats late replies to old heartbeats as proof that it's still the leader, and serves a stale read.",
     seen: "etcd, issue 20418.",
     overrides: ({ on }) => ({
       on: {
@@ -234,10 +242,13 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "requests-carried-out-twice",
-    says: "If the network duplicates a request, it's executed twice, and an old value comes back.",
+    description: "If the network duplicates a request, it's executed twice, and an old value comes back.",
     seen: "Section 8 of the paper: without serial numbers, Raft can execute a command multiple times.",
     overrides: afterReplication(({ machine }) => machine.sessions.clear()),
-    report: { says: "etcd’s Java client, tested by Jepsen in 2024", url: "https://jepsen.io/analyses/jetcd-0.8.2" },
+    report: {
+      description: "etcd’s Java client, tested by Jepsen in 2024",
+      url: "https://jepsen.io/analyses/jetcd-0.8.2",
+    },
     shows: scene(
       { ...fiveServers, seed: 3, shown: [86, 250] },
       call(90, "c1 write n1"),
@@ -248,13 +259,15 @@ const serviceBugs: readonly RaftBug[] = [
     card: {
       property: "linearizable",
       title: "No deduplication",
-      harm: "An old value comes back after a newer one was committed.",
-      says: "The network delivers the request for A a second time, after B committed. The servers commit A again.",
+      impact: "An old value comes back after a newer one was committed.",
+      description:
+        "The network delivers the request for A a second time, after B committed. The servers commit A again.",
     },
   },
   {
     id: "removed-servers-count",
-    says: "A leader still counts servers it has removed, so it commits an entry that isn't on a majority of the members.",
+    description:
+      "A leader still counts servers it has removed, so it commits an entry that isn't on a majority of the members.",
     seen: "A common bug in implementing chapter 4 of the dissertation: a follower's replication state outlives its membership.",
     overrides: ({ on }) => ({
       on: {
@@ -280,13 +293,15 @@ const serviceBugs: readonly RaftBug[] = [
   },
   {
     id: "members-wait-for-commit",
-    says: "Servers only use a new configuration once they know it's committed, so two leaders may use different configurations.",
+    description:
+      "Servers only use a new configuration once they know it's committed, so two leaders may use different configurations.",
     seen: "A common misreading of section 4.1 of the dissertation, where a configuration takes effect as soon as it's in the log.",
     overrides: afterReplication(useCommittedMembers),
   },
   {
     id: "remembers-that-it-came-not-what-it-did",
-    says: "A session records that a request was executed but not its result, so a duplicate of a failed compare-and-set reports success.",
+    description:
+      "A session records that a request was executed but not its result, so a duplicate of a failed compare-and-set reports success.",
     seen: "This is why the dissertation stores the response with each session (section 6.3). Storing only request numbers is a common shortcut.",
     overrides: afterReplication(({ machine: { sessions } }) => {
       for (const [client, { request, done }] of sessions) if (!done) sessions.set(client, { request, done: true });

@@ -25,27 +25,31 @@ export const raftLesson = defineLesson<RaftState, RaftRequest | RaftReply>({
     {
       at: 84,
       title: "A normal write",
-      says: "Server 1 is the leader, and a client writes A. The leader commits and acknowledges A once a quorum (three of five) has it.",
+      description:
+        "Server 1 is the leader, and a client writes A. The leader commits and acknowledges A once a quorum (three of five) has it.",
     },
     {
       at: 138,
       title: "The leader crashes",
-      says: "The followers stop getting heartbeats and elect server 5. A is safe, because no candidate can win without it in its log.",
+      description:
+        "The followers stop getting heartbeats and elect server 5. A is safe, because no candidate can win without it in its log.",
     },
     {
       at: 322,
       title: "A partition",
-      says: "The network partitions, and now two servers think they're the leader. Only the side with three servers can still commit.",
+      description:
+        "The network partitions, and now two servers think they're the leader. Only the side with three servers can still commit.",
     },
     {
       at: 418,
       title: "An uncommitted write",
-      says: "The old leader appends C but can't replicate it to a quorum, so its client gets no acknowledgment. The other side commits D.",
+      description:
+        "The old leader appends C but can't replicate it to a quorum, so its client gets no acknowledgment. The other side commits D.",
     },
     {
       at: 513,
       title: "The partition heals",
-      says: "Server 5 sees the higher term and steps down. It replaces C with D, and all five logs match.",
+      description: "Server 5 sees the higher term and steps down. It replaces C with D, and all five logs match.",
     },
   ],
   mistakes: toLessonCards(raftBugs),
@@ -77,8 +81,8 @@ export const raftLesson = defineLesson<RaftState, RaftRequest | RaftReply>({
           tone: ballot.term,
           // Omit the no-op that a leader appends at the start of its term.
           items: [...snapshotItems, ...rest].filter(({ text }) => text !== ""),
-          ...(role === "leader" ? { leads: true, says: `leader, term ${ballot.term}` } : {}),
-          ...(role === "candidate" ? { waits: true, says: "candidate" } : {}),
+          ...(role === "leader" ? { leads: true, description: `leader, term ${ballot.term}` } : {}),
+          ...(role === "candidate" ? { waits: true, description: "candidate" } : {}),
         };
       },
       message(body) {

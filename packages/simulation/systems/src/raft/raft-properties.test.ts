@@ -33,7 +33,7 @@ function observe(property: Property<RaftState>, states: readonly Server[]): stri
   for (const [time, observed] of states.entries()) {
     latest.set(observed.name, observed);
     const message = watch(observed, [...latest.values()], time);
-    if (message !== undefined) return typeof message === "string" ? message : message.says;
+    if (message !== undefined) return typeof message === "string" ? message : message.message;
   }
   return undefined;
 }

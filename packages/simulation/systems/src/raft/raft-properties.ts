@@ -25,7 +25,7 @@ const isSameEntry = (a: Entry, b: Entry): boolean =>
 
 export const electionSafety: Property<RaftState> = {
   id: "election-safety",
-  says: "At most one leader can be elected in a given term.",
+  description: "At most one leader can be elected in a given term.",
   formerWording: electionSafetyWording,
   watch() {
     const leaders: string[] = [];
@@ -47,7 +47,7 @@ export const electionSafety: Property<RaftState> = {
 export const leaderAppendOnly: Property<RaftState> = {
   id: "leader-append-only",
   kind: "step",
-  says: "A leader never overwrites or deletes entries in its log; it only appends new entries.",
+  description: "A leader never overwrites or deletes entries in its log; it only appends new entries.",
   formerWording: leaderAppendOnlyWording,
   watch() {
     const leaders = new Map<string, { term: number; last: number }>();
@@ -71,7 +71,7 @@ export const leaderAppendOnly: Property<RaftState> = {
 export const logMatching: Property<RaftState> = {
   id: "log-matching",
   kind: "step",
-  says: "If two logs have an entry with the same index and term, they agree in all entries up to it.",
+  description: "If two logs have an entry with the same index and term, they agree in all entries up to it.",
   watch() {
     const entriesByPosition = new Map<
       number,
@@ -137,7 +137,7 @@ class CommittedLog {
 export const leaderCompleteness: Property<RaftState> = {
   id: "leader-completeness",
   kind: "step",
-  says: "An entry committed in a term is in the logs of the leaders of all later terms.",
+  description: "An entry committed in a term is in the logs of the leaders of all later terms.",
   formerWording: leaderCompletenessWording,
   watch() {
     const committed = new CommittedLog();
@@ -184,7 +184,8 @@ function describeDifferences(actual: ReadonlyMap<number, number>, expected: Read
 export const stateMachineSafety: Property<RaftState> = {
   id: "state-machine-safety",
   kind: "step",
-  says: "No two servers commit different entries at the same index, and each server's store matches its applied entries.",
+  description:
+    "No two servers commit different entries at the same index, and each server's store matches its applied entries.",
   watch() {
     const committed = new CommittedLog();
     const store = new Map<number, number>();

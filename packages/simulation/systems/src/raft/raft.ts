@@ -140,7 +140,8 @@ function requestMembership(state: RaftState, members: readonly string[], ctx: Ct
 export const correctSystem: CorrectSystem<RaftState, RaftRequest, RaftReply, RaftConfig> = {
   id: "raft",
   title: "Raft",
-  says: "A single leader orders all writes in a log that's replicated to a majority. Every later leader has all committed entries.",
+  description:
+    "A single leader orders all writes in a log that's replicated to a majority. Every later leader has all committed entries.",
   leavesOut:
     "Snapshots are sent in one message. New servers join without catching up first, and there's no leadership transfer. Unless `quorumTimeout` is set, a leader that stops hearing from a majority doesn't step down (dissertation, section 6.2): as long as its messages arrive and the replies are lost, no new leader is elected. Client sessions never expire.",
   source:
@@ -163,7 +164,7 @@ export const correctSystem: CorrectSystem<RaftState, RaftRequest, RaftReply, Raf
     max: 9,
     // Without a spare, a single server is a valid cluster.
     fewest: 1,
-    says: "The last node is a spare: it isn't a member until the operator adds it.",
+    description: "The last node is a spare: it isn't a member until the operator adds it.",
   },
   clients: 3,
   operations: 10,

@@ -79,7 +79,7 @@ export const causalRegisterSystem = defineSystem({
   ...localRegister,
   id: "causal-register",
   title: "A causally consistent register",
-  says:
+  description:
     "Every node accepts writes and serves reads immediately from its local replica. Other nodes apply a write after the " +
     "writes that its writer had seen.",
   source: "Ahamad et al. (1995)",

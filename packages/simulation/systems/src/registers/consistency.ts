@@ -8,7 +8,7 @@ export const linearizableRegister: Property<unknown> = linearizable(register);
 /** Lamport (1979). */
 export const sequential: Property<unknown> = createConsistencyProperty({
   id: "sequential",
-  says: "All operations fit a single order that preserves each client's program order.",
+  description: "All operations fit a single order that preserves each client's program order.",
   holds: (history) => `All ${history.length} operations fit a single order that keeps each client's order.`,
   check: (history, reduce) => checkSequential(history, register, { reduce }),
 });
@@ -16,7 +16,7 @@ export const sequential: Property<unknown> = createConsistencyProperty({
 /** Ahamad et al. (1995). */
 export const causal: Property<unknown> = createConsistencyProperty({
   id: "causal",
-  says: "Each client's reads are consistent with an order in which causes precede their effects.",
+  description: "Each client's reads are consistent with an order in which causes precede their effects.",
   holds: () => "For each client, all operations fit a single order, with causes before their effects.",
   check: (history, reduce) => checkCausalMemory(history, { reduce }),
 });
@@ -24,7 +24,7 @@ export const causal: Property<unknown> = createConsistencyProperty({
 /** Each client's last operation is a read long after the last write. */
 export const convergent: Property<unknown> = createConsistencyProperty({
   id: "convergent",
-  says: "Once writes stop, all clients read the same value.",
+  description: "Once writes stop, all clients read the same value.",
   holds: () => "All final reads returned the same value.",
   check(history) {
     const last = new Map(history.map(({ client, called }) => [client, called]));

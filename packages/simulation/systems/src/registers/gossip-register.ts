@@ -99,7 +99,7 @@ export const gossipRegisterSystem = defineSystem({
   ...localRegister,
   id: "gossip-register",
   title: "A register that converges by gossip",
-  says:
+  description:
     "Every node accepts writes and serves reads from its local replica. The write with the latest timestamp wins, and " +
     "each node periodically compares its value with a random peer's.",
   source: "Demers et al. (1987)",

@@ -136,7 +136,8 @@ export const orderedRegisterSystem = defineSystem({
   ...localRegister,
   id: "ordered-register",
   title: "A register with ordered writes and local reads",
-  says: "One node orders all writes. Every node applies them in that order and serves reads immediately from its local replica.",
+  description:
+    "One node orders all writes. Every node applies them in that order and serves reads immediately from its local replica.",
   source: "Attiya and Welch (1994)",
   node: orderedRegister,
   config: { applyInOrder: true, readAtSequencer: false },

@@ -15,7 +15,7 @@ export const book = (at: number, client: string, seats: "one seat" | "too many")
 export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | LookReply, SagaConfig>[] = [
   {
     id: "saga-forgotten",
-    says: "The coordinator keeps its progress only in memory, so a crash leaves sagas half done.",
+    description: "The coordinator keeps its progress only in memory, so a crash leaves sagas half done.",
     seen: "This is why the paper's saga execution component has a log.",
     overrides: () => ({ durable: ["service"] }),
     // The coordinator loses the saga in a crash, and a delayed duplicate of the request starts it again.
@@ -29,10 +29,10 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
   },
   {
     id: "step-done-twice",
-    says: "A retried step is executed again.",
+    description: "A retried step is executed again.",
     seen: "A common bug: retries without an idempotency key.",
     report: {
-      says: "Palantir’s conjure-java-runtime, issue 897",
+      description: "Palantir’s conjure-java-runtime, issue 897",
       url: "https://github.com/palantir/conjure-java-runtime/issues/897",
     },
     overrides: ({ on }) => ({
@@ -48,13 +48,13 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
     card: {
       property: "seats-add-up",
       title: "A retry books twice",
-      harm: "You book one seat, but two are taken.",
-      says: "Company 2 is slow to respond, so the agent retries. Company 2 treats the retry as another booking.",
+      impact: "You book one seat, but two are taken.",
+      description: "Company 2 is slow to respond, so the agent retries. Company 2 treats the retry as another booking.",
     },
   },
   {
     id: "compensated-twice",
-    says: "A retried compensation releases a second seat.",
+    description: "A retried compensation releases a second seat.",
     seen: "A common bug: retries without an idempotency key. It's easier to overlook in compensations than in steps.",
     overrides: ({ on }) => ({
       on: {
@@ -68,7 +68,7 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
   },
   {
     id: "compensates-first-step-first",
-    says: "Steps are compensated in execution order instead of reverse order.",
+    description: "Steps are compensated in execution order instead of reverse order.",
     seen: "A common misreading of the paper, where Cj … C1 follow in reverse order.",
     overrides: ({ on }) => ({
       on: {
@@ -91,9 +91,9 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
   },
   {
     id: "late-step-is-done",
-    says: "A step that arrives after its compensation is executed and never undone.",
+    description: "A step that arrives after its compensation is executed and never undone.",
     seen: "Known as suspension in TCC transactions: Seata 1.5.1 added a fence against it (Seata blog, “Seata TCC fence”).",
-    report: { says: "Seata, pull request 3545", url: "https://github.com/apache/incubator-seata/pull/3545" },
+    report: { description: "Seata, pull request 3545", url: "https://github.com/apache/incubator-seata/pull/3545" },
     overrides: ({ on }) => ({
       on: {
         compensate(state, message, ctx) {
@@ -108,16 +108,17 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
     card: {
       property: "told-as-it-was",
       title: "A booking after its cancellation",
-      harm: "You're told that nothing is booked, but one company charges you.",
-      says: "The booking for company 4 is delayed. It arrives after the cancellation, so nobody will ever cancel it.",
+      impact: "You're told that nothing is booked, but one company charges you.",
+      description:
+        "The booking for company 4 is delayed. It arrives after the cancellation, so nobody will ever cancel it.",
     },
   },
   {
     id: "gives-back-what-was-not-taken",
-    says: "A compensation that arrives before its step releases seats that were never booked.",
+    description: "A compensation that arrives before its step releases seats that were never booked.",
     seen: "Known as empty rollback in TCC transactions. The same fence in Seata 1.5.1 prevents it.",
     report: {
-      says: "Seata, which describes it as empty rollback",
+      description: "Seata, which describes it as empty rollback",
       url: "https://github.com/apache/incubator-seata-website/pull/471",
     },
     overrides: ({ on }) => ({
@@ -133,13 +134,15 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
     card: {
       property: "seats-add-up",
       title: "Release a seat that was never booked",
-      harm: "The company sells a seat it doesn't have.",
-      says: "The booking is delayed on its way to company 4, and the cancellation arrives first. Company 4 releases a seat that nobody booked.",
+      impact: "The company sells a seat it doesn't have.",
+      description:
+        "The booking is delayed on its way to company 4, and the cancellation arrives first. Company 4 releases a seat that nobody booked.",
     },
   },
   {
     id: "refusal-forgotten",
-    says: "A duplicate of a rejected step is executed if a seat is free by then, even though the saga is already being compensated.",
+    description:
+      "A duplicate of a rejected step is executed if a seat is free by then, even though the saga is already being compensated.",
     seen: "A common bug: only successes are recorded under the idempotency key.",
     overrides: ({ on }) => ({
       on: {
@@ -160,7 +163,7 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
   },
   {
     id: "told-before-compensated",
-    says: "The client is told “compensated” when compensation starts, while its seats are still booked.",
+    description: "The client is told “compensated” when compensation starts, while its seats are still booked.",
     seen: "A common shortcut: compensations run in the background, and the response doesn't wait for them.",
     overrides: ({ on }) => ({
       on: {
@@ -180,19 +183,20 @@ export const sagaBugs: readonly KnownBug<SagaState, SagaRequest, BookReply | Loo
     card: {
       property: "told-when-it-is",
       title: "Respond before compensating",
-      harm: "You're told that nothing is booked, but your seats are still taken.",
-      says: "The agent responds “not booked” while the cancellation is still in flight. The client checks with company 2, and the seats are still booked.",
+      impact: "You're told that nothing is booked, but your seats are still taken.",
+      description:
+        "The agent responds “not booked” while the cancellation is still in flight. The client checks with company 2, and the seats are still booked.",
     },
   },
   {
     id: "never-gives-up",
-    says: "A saga waits indefinitely for an unavailable service, holding the seats it booked at the others.",
+    description: "A saga waits indefinitely for an unavailable service, holding the seats it booked at the others.",
     seen: "A common bug: retrying a step forever. Only compensations need unlimited retries.",
     config: { patience: 1_000_000 },
   },
   {
     id: "compensation-sent-once",
-    says: "A compensation isn't retried if it gets no response.",
+    description: "A compensation isn't retried if it gets no response.",
     seen: "A common bug. The paper's backward recovery continues until every compensation is done.",
     overrides: ({ timers }) => ({
       timers: {

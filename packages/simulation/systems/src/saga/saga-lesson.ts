@@ -29,22 +29,26 @@ export const sagaLesson = defineLesson<SagaState, Message>({
     {
       at: 0,
       title: "One step at a time",
-      says: "The agent books A at company 2, then 3, then 4. Each booking commits immediately, so no locks are held during the other steps.",
+      description:
+        "The agent books A at company 2, then 3, then 4. Each booking commits immediately, so no locks are held during the other steps.",
     },
     {
       at: 102,
       title: "One company is full",
-      says: "B needs nine seats, and company 3 has only eight. The agent compensates by canceling its booking at company 2.",
+      description:
+        "B needs nine seats, and company 3 has only eight. The agent compensates by canceling its booking at company 2.",
     },
     {
       at: 222,
       title: "A step times out",
-      says: "Company 4 is down, and nobody knows whether it booked C. The agent can't hold the other seats forever, so it cancels them.",
+      description:
+        "Company 4 is down, and nobody knows whether it booked C. The agent can't hold the other seats forever, so it cancels them.",
     },
     {
       at: 510,
       title: "Compensation completes",
-      says: "Company 4 comes back and is told to cancel a booking it has never seen. It records the cancellation in case the booking arrives late.",
+      description:
+        "Company 4 comes back and is told to cancel a booking it has never seen. It records the cancellation in case the booking arrives late.",
     },
   ],
   mistakes: toLessonCards(sagaBugs),
@@ -60,28 +64,28 @@ export const sagaLesson = defineLesson<SagaState, Message>({
       );
       if (service.left > seats)
         return [
-          { says: `has ${seats} seats`, node, who: "company" },
-          { says: `offers ${service.left}`, node },
+          { description: `has ${seats} seats`, node, who: "company" },
+          { description: `offers ${service.left}`, node },
         ];
       if (service.left + booked < seats)
         return [
-          { says: `you book ${booked}`, answer: 0 },
-          { says: `${seats - service.left} taken`, node },
+          { description: `you book ${booked}`, answer: 0 },
+          { description: `${seats - service.left} taken`, node },
         ];
     }
     const operation = run.history[index]!;
     if (operation.f === "look")
       return [
-        { says: "not booked", answer: index - 1 },
-        { says: `${String(operation.output)} seats are taken`, answer: index },
+        { description: "not booked", answer: index - 1 },
+        { description: `${String(operation.output)} seats are taken`, answer: index },
       ];
     const id = `c${operation.client + 1}/${index}`;
     const bookedNode = run.nodes.findIndex(
       ({ state }) => (state as SagaState).service.effects.get(id)?.outcome === "done",
     );
     return [
-      { says: operation.output === "completed" ? "booked" : "not booked", answer: index },
-      { says: "keeps the booking", node: bookedNode, who: "company" },
+      { description: operation.output === "completed" ? "booked" : "not booked", answer: index },
+      { description: "keeps the booking", node: bookedNode, who: "company" },
     ];
   },
   looks: () => ({
@@ -91,7 +95,7 @@ export const sagaLesson = defineLesson<SagaState, Message>({
         const isCompensating = last?.[1].direction === "backward" && last[1].result === null;
         return {
           leads: true,
-          says: isCompensating ? "canceling" : "travel agent",
+          description: isCompensating ? "canceling" : "travel agent",
           items: [...sagas].map(([id, { result }]) => ({
             text: getLabel(id),
             ...(result === null
@@ -101,7 +105,7 @@ export const sagaLesson = defineLesson<SagaState, Message>({
         };
       }
       return {
-        says: `${service.left} seats left`,
+        description: `${service.left} seats left`,
         items: [...service.effects].map(([id, { outcome }]) => ({ text: getLabel(id), tone: colors[outcome] })),
       };
     },

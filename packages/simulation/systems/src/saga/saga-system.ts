@@ -49,7 +49,7 @@ function trackNewEffects(): (node: Observed<State>) => readonly string[] {
 const inOrder: Property<State> = {
   id: "in-order",
   kind: "step",
-  says: "Steps are executed in order and undone in reverse order, so the steps in effect are always a prefix.",
+  description: "Steps are executed in order and undone in reverse order, so the steps in effect are always a prefix.",
   watch() {
     const changed = trackNewEffects();
     return (node, nodes) => {
@@ -65,7 +65,7 @@ const inOrder: Property<State> = {
 
 const allOrNothing: Property<State> = {
   id: "all-or-nothing",
-  says: "All steps of a completed saga are in effect, and none of a compensated one.",
+  description: "All steps of a completed saga are in effect, and none of a compensated one.",
   formerWording: sagaWording,
   watch() {
     const changed = trackNewEffects();
@@ -94,7 +94,7 @@ const allOrNothing: Property<State> = {
 
 const seatsAddUp: Property<State> = {
   id: "seats-add-up",
-  says: "At each service, free and booked seats add up to the total, and the service is never overbooked.",
+  description: "At each service, free and booked seats add up to the total, and the service is never overbooked.",
   formerWording: sagaWording,
   watch: () => (node, nodes) => {
     const { service, config } = node.state;
@@ -115,7 +115,7 @@ const seatsAddUp: Property<State> = {
 /** Checks client responses only. How a service remembers a rejection or an early compensation is up to it. */
 const rejectedWithReason: Property<State> = {
   id: "refused-with-reason",
-  says: "A client is told “sold out” only if a service had too few seats left when it was asked for them.",
+  description: "A client is told “sold out” only if a service had too few seats left when it was asked for them.",
   formerWording: sagaWording,
   watch() {
     const soldOutSagas = new Set<string>();
@@ -159,7 +159,7 @@ function findSeatMismatches(history: readonly TimedOperation[]) {
 
 const responsesAreAccurate: Property<State> = {
   id: "told-as-it-was",
-  says: "A client is told “completed” only if all steps are in effect, and “compensated” only if none is.",
+  description: "A client is told “completed” only if all steps are in effect, and “compensated” only if none is.",
   judge({ history, nodes }) {
     for (const [index, { client, f, outcome, output }] of history.entries()) {
       if (f !== "book" || outcome !== "ok") continue;
@@ -173,16 +173,17 @@ const responsesAreAccurate: Property<State> = {
       );
       return { verdict: "violated", ...violation, operations: [index] };
     }
-    return { verdict: "holds", says: `All ${history.length} responses were accurate.` };
+    return { verdict: "holds", message: `All ${history.length} responses were accurate.` };
   },
 };
 
 const responsesAreNotPremature: Property<State> = {
   id: "told-when-it-is",
-  says: "A client that checks after the response finds the seats from its completed sagas, and none from a compensated saga.",
+  description:
+    "A client that checks after the response finds the seats from its completed sagas, and none from a compensated saga.",
   judge({ history }) {
     const [first] = findSeatMismatches(history);
-    if (first === undefined) return { verdict: "holds", says: "Every client's seats matched its responses." };
+    if (first === undefined) return { verdict: "holds", message: "Every client's seats matched its responses." };
     const { index, due, found } = first;
     const violation = createViolation(
       "seats-missing",
@@ -262,7 +263,8 @@ function createWorkload(size: WorkloadSize): Workload<BookRequest | LookRequest,
 export const correctSystem: CorrectSystem<State, SagaRequest, BookReply | LookReply, SagaConfig> = {
   id: "saga",
   title: "Saga",
-  says: "A booking runs step by step across several services. If a step is rejected or times out, the completed steps are compensated in reverse order.",
+  description:
+    "A booking runs step by step across several services. If a step is rejected or times out, the completed steps are compensated in reverse order.",
   leavesOut:
     "Isolation: as the paper notes, others can see steps that are later compensated. Compensations never fail, and all nodes must be up for a saga to finish.",
   source: "Garcia-Molina and Salem, Sagas, ACM SIGMOD 1987",

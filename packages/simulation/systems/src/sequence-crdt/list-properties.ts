@@ -38,7 +38,7 @@ function onChange(
 /** The strong list specification: Attiya et al., "Specification and Complexity of Collaborative Text Editing" (PODC 2016). */
 export const sameOrderEverywhere: Property<SequenceState> = {
   id: "one-order",
-  says: "Two elements always have the same order on every replica.",
+  description: "Two elements always have the same order on every replica.",
   formerWording: listOrderWording,
   watch: () =>
     onChange(({ name, state }, nodes) => {
@@ -62,7 +62,7 @@ export const sameOrderEverywhere: Property<SequenceState> = {
 
 export const elementsPersist: Property<SequenceState> = {
   id: "elements-stay",
-  says: "A replica never loses an element, and a deleted one stays deleted.",
+  description: "A replica never loses an element, and a deleted one stays deleted.",
   watch() {
     const lastChecked = new Map<
       string,
@@ -82,7 +82,8 @@ export const elementsPersist: Property<SequenceState> = {
 
 export const followsLeftNeighbor: Property<SequenceState> = {
   id: "stays-behind-its-neighbour",
-  says: "An element follows the left neighbor its author saw; between them are only elements inserted concurrently or later.",
+  description:
+    "An element follows the left neighbor its author saw; between them are only elements inserted concurrently or later.",
   formerWording: leftNeighborWording,
   watch: () =>
     onChange(({ name, state }) => {
@@ -108,7 +109,7 @@ interface Text {
 
 export const editsMatchRequests: Property<SequenceState> = {
   id: "edits-as-asked",
-  says: "An insertion or deletion is applied once, at the requested position in the text as the user saw it.",
+  description: "An insertion or deletion is applied once, at the requested position in the text as the user saw it.",
   watch() {
     const texts = new Map<string, Text>();
     return ({ name, state }, _nodes, _time, message) => {
@@ -172,7 +173,8 @@ function findTextViolation(
 
 export const textsAreValid: Property<SequenceState> = {
   id: "texts-fit",
-  says: "A read returns everything its replica has acknowledged that isn't deleted. Eventually, every replica does.",
+  description:
+    "A read returns everything its replica has acknowledged that isn't deleted. Eventually, every replica does.",
   judge({ history, nodes }) {
     for (const [index, read] of history.entries()) {
       if (read.f !== "read" || !Array.isArray(read.output)) continue;
@@ -180,16 +182,17 @@ export const textsAreValid: Property<SequenceState> = {
       const maySee = (operation: Operation): boolean => operation.called < read.returned;
       const violation = findTextViolation(history, read.output as readonly number[], mustSee, maySee);
       if (violation === undefined) continue;
-      return { verdict: "violated", says: `A read of n${Number(read.key) + 1} ${violation}.`, operations: [index] };
+      return { verdict: "violated", message: `A read of n${Number(read.key) + 1} ${violation}.`, operations: [index] };
     }
     const up = nodes.filter((node) => node.up);
-    if (up.length === 0) return { verdict: "unknown", says: "No replica is up." };
+    if (up.length === 0) return { verdict: "unknown", message: "No replica is up." };
     const texts = up.map(({ state }) => listVisibleValues(state).map(String).join(" "));
-    if (new Set(texts).size > 1) return { verdict: "unknown", says: "The replicas haven't received every update yet." };
+    if (new Set(texts).size > 1)
+      return { verdict: "unknown", message: "The replicas haven't received every update yet." };
     // A crashed replica may be the only one that has some of the edits.
     const isAcknowledged = ({ outcome }: Operation): boolean => up.length === nodes.length && outcome === "ok";
     const violation = findTextViolation(history, listVisibleValues(up[0]!.state), isAcknowledged, () => true);
-    if (violation !== undefined) return { verdict: "violated", says: `In the end every replica ${violation}.` };
-    return { verdict: "holds", says: `All replicas read ${texts[0] || "nothing"}.` };
+    if (violation !== undefined) return { verdict: "violated", message: `In the end every replica ${violation}.` };
+    return { verdict: "holds", message: `All replicas read ${texts[0] || "nothing"}.` };
   },
 };

@@ -52,7 +52,8 @@ function withoutTombstones({ deleted }: SequenceState, action: () => void): void
 export const sequenceCrdtBugs: readonly SequenceBug[] = [
   {
     id: "order-of-arrival",
-    says: "When two elements are inserted at the same position, the later arrival goes first, so replicas diverge.",
+    description:
+      "When two elements are inserted at the same position, the later arrival goes first, so replicas diverge.",
     seen: "A common misreading of section 5.2 that omits the scan past preceding elements, since a single replica doesn't need it.",
     overrides: withListBuilder((log) => {
       const list: Element[] = [];
@@ -74,13 +75,13 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
     card: {
       property: "one-order",
       title: "Order by arrival",
-      harm: "Two people open the same document and see different text.",
-      says: "Each replica puts the incoming letter after its own. The three replicas never converge.",
+      impact: "Two people open the same document and see different text.",
+      description: "Each replica puts the incoming letter after its own. The three replicas never converge.",
     },
   },
   {
     id: "positions-count-tombstones",
-    says: "Positions count deleted elements, so an edit lands somewhere other than where the user made it.",
+    description: "Positions count deleted elements, so an edit lands somewhere other than where the user made it.",
     seen: "A common bug: treating the list, tombstones included, as the visible text.",
     overrides: ({ on }) => ({
       on: {
@@ -98,13 +99,14 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
     card: {
       property: "edits-as-asked",
       title: "Count tombstones",
-      harm: "Your letter appears somewhere you didn't type it.",
-      says: "B is deleted but still counts as the first letter. Person 1 types C at the end, and it appears before A.",
+      impact: "Your letter appears somewhere you didn't type it.",
+      description:
+        "B is deleted but still counts as the first letter. Person 1 types C at the end, and it appears before A.",
     },
   },
   {
     id: "early-deletion-dropped",
-    says: "A delete that arrives before its element is ignored, so the element stays.",
+    description: "A delete that arrives before its element is ignored, so the element stays.",
     seen: "A common bug without causal delivery: treating “nothing to delete” as success.",
     overrides: ({ on }) => ({
       on: {
@@ -123,7 +125,7 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
   },
   {
     id: "identifier-reused-after-restart",
-    says: "A restart resets the clock, so an identifier is reused for a second element.",
+    description: "A restart resets the clock, so an identifier is reused for a second element.",
     seen: "A common bug: keeping the clock in memory.",
     overrides: ({ start }) => ({
       start(state, ctx) {
@@ -134,7 +136,8 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
   },
   {
     id: "clock-does-not-follow",
-    says: "The clock only counts the replica's own inserts, so a new element lands after older ones it should precede.",
+    description:
+      "The clock only counts the replica's own inserts, so a new element lands after older ones it should precede.",
     seen: "A common bug: a plain counter where the algorithm needs a Lamport clock.",
     overrides: ({ on }) => ({
       on: {
@@ -148,7 +151,8 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
   },
   {
     id: "no-tombstones",
-    says: "A deleted element is removed from the list, so elements that others inserted after it lose their anchor.",
+    description:
+      "A deleted element is removed from the list, so elements that others inserted after it lose their anchor.",
     seen: "A common misreading of section 5.3, which keeps tombstones for this reason.",
     overrides: withListBuilder((log) => {
       const list: Element[] = [];
@@ -169,13 +173,14 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
     card: {
       property: "elements-stay",
       title: "No tombstones",
-      harm: "Your text disappears for some readers.",
-      says: "Person 1 deletes A while person 2 types B after it. Person 1's replica no longer knows where A was, so it never shows B.",
+      impact: "Your text disappears for some readers.",
+      description:
+        "Person 1 deletes A while person 2 types B after it. Person 1's replica no longer knows where A was, so it never shows B.",
     },
   },
   {
     id: "orphans-go-to-the-end",
-    says: "An element that arrives before its left neighbor is appended to the end of the text.",
+    description: "An element that arrives before its left neighbor is appended to the end of the text.",
     seen: "A common bug without causal delivery.",
     overrides: withListBuilder((log) => {
       const list: Element[] = [];
@@ -185,9 +190,9 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
   },
   {
     id: "edits-copies",
-    says: "If the network duplicates an insert, two elements are inserted.",
+    description: "If the network duplicates an insert, two elements are inserted.",
     seen: "A common bug: assuming that the transport delivers exactly once.",
-    report: { says: "CodePair, issue 203", url: "https://github.com/hackerwins/codepair-old/issues/203" },
+    report: { description: "CodePair, issue 203", url: "https://github.com/hackerwins/codepair-old/issues/203" },
     overrides: ({ on }) => ({
       on: {
         insert(state, message, ctx) {
@@ -202,13 +207,13 @@ export const sequenceCrdtBugs: readonly SequenceBug[] = [
     card: {
       property: "edits-as-asked",
       title: "One keystroke, two letters",
-      harm: "You type a letter once, and it appears twice.",
-      says: "The network delivers the request for A a second time. Person 1 gets another A.",
+      impact: "You type a letter once, and it appears twice.",
+      description: "The network delivers the request for A a second time. Person 1 gets another A.",
     },
   },
   {
     id: "log-not-durable",
-    says: "Operations are acknowledged before they're on disk.",
+    description: "Operations are acknowledged before they're on disk.",
     seen: "A common bug: a replica that plans to fetch its text from peers after a restart.",
     overrides: () => ({ durable: [] }),
   },

@@ -25,22 +25,24 @@ export const sequenceCrdtLesson = defineLesson<SequenceState, Message>({
     {
       at: 0,
       title: "The first letter",
-      says: "Person 1 types A. Positions shift as others type, so each letter gets a unique ID and records which letter it follows.",
+      description:
+        "Person 1 types A. Positions shift as others type, so each letter gets a unique ID and records which letter it follows.",
     },
     {
       at: 104,
       title: "Concurrent inserts",
-      says: "Everyone is offline. Person 2 types B after A, and person 3 types C after A.",
+      description: "Everyone is offline. Person 2 types B after A, and person 3 types C after A.",
     },
     {
       at: 194,
       title: "The replicas converge",
-      says: "Both letters belong after A, and neither came first. Their IDs break the tie, so all three replicas have the same text.",
+      description:
+        "Both letters belong after A, and neither came first. Their IDs break the tie, so all three replicas have the same text.",
     },
     {
       at: 292,
       title: "A tombstone",
-      says: "Person 1 deletes a letter. It stays as a tombstone in case someone has inserted text after it.",
+      description: "Person 1 deletes a letter. It stays as a tombstone in case someone has inserted text after it.",
     },
   ],
   mistakes: toLessonCards(sequenceCrdtBugs),
@@ -56,12 +58,12 @@ export const sequenceCrdtLesson = defineLesson<SequenceState, Message>({
     const hasDuplicate = new Set(text).size < text.length;
     if (hasDuplicate || divergedNode < 0)
       return [
-        { says: `types ${text[0]!} ${hasDuplicate ? "once" : "last"}`, node: 0 },
-        { says: `reads ${text}`, node: 0 },
+        { description: `types ${text[0]!} ${hasDuplicate ? "once" : "last"}`, node: 0 },
+        { description: `reads ${text}`, node: 0 },
       ];
     return [
-      { says: `reads ${text || "nothing"}`, node: 0, who: "person" },
-      { says: `reads ${texts[divergedNode]!}`, node: divergedNode, who: "person" },
+      { description: `reads ${text || "nothing"}`, node: 0, who: "person" },
+      { description: `reads ${texts[divergedNode]!}`, node: divergedNode, who: "person" },
     ];
   },
   looks(history) {

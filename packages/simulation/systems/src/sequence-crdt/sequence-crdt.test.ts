@@ -60,7 +60,7 @@ describe("the replicated growable array (Roh et al. 2011, section 5)", () => {
     const { state } = run(script).nodes[0]!;
     expect(state.log).toMatchObject([{ kind: "delete", id: null, request: "c1:0" }, { kind: "insert" }]);
     expect(getText(state)).toEqual([1]);
-    expect(runSystem(sequenceCrdtSystem, { seed: 5_553 }).says).toBe("All properties hold.");
+    expect(runSystem(sequenceCrdtSystem, { seed: 5_553 }).message).toBe("All properties hold.");
   });
 
   it("ignores tombstones when counting positions", () => {

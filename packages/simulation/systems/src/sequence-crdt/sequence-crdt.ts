@@ -214,7 +214,8 @@ const serialize = (state: SequenceState): string =>
 export const correctSystem: CorrectSystem<State, Requests, Replies, SequenceConfig> = {
   id: "sequence-crdt",
   title: "Collaborative text (replicated growable array)",
-  says: "Several people edit the same text concurrently, each on their own replica. All replicas converge to the same text, where each element follows the neighbor its author saw.",
+  description:
+    "Several people edit the same text concurrently, each on their own replica. All replicas converge to the same text, where each element follows the neighbor its author saw.",
   leavesOut:
     "In-place updates and tombstone garbage collection, which the paper also covers. Lamport timestamps replace the paper's s4vectors. If two people type at the same position concurrently, their text only avoids interleaving if both type forward.",
   source:

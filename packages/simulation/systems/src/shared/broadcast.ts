@@ -37,7 +37,7 @@ type ValuesGetter<State> = (state: Readonly<State>) => readonly number[];
 
 const deliveredOnce = <State>(getValues: ValuesGetter<State>): Property<State> => ({
   id: "delivered-once",
-  says: "A member delivers each message once and never forgets a delivery.",
+  description: "A member delivers each message once and never forgets a delivery.",
   watch() {
     const logs = new Map<string, number[]>();
     return ({ name, state }) => {
@@ -56,35 +56,36 @@ const deliveredOnce = <State>(getValues: ValuesGetter<State>): Property<State> =
 
 const noCreation = <State>(getValues: ValuesGetter<State>): Property<State> => ({
   id: "nothing-invented",
-  says: "Every delivered message was broadcast.",
+  description: "Every delivered message was broadcast.",
   judge({ history, nodes }) {
     const broadcast = new Set(history.filter(({ f }) => f === "broadcast").map(({ input }) => input));
     for (const { name, state } of nodes) {
       const unknownValue = getValues(state).find((value) => !broadcast.has(value));
       if (unknownValue === undefined) continue;
-      return { verdict: "violated", says: `${name} delivered ${unknownValue}, which nobody broadcast.` };
+      return { verdict: "violated", message: `${name} delivered ${unknownValue}, which nobody broadcast.` };
     }
-    return { verdict: "holds", says: "Every delivered message was broadcast." };
+    return { verdict: "holds", message: "Every delivered message was broadcast." };
   },
 });
 
 const acknowledgedSurvives = <State>(getValues: ValuesGetter<State>): Property<State> => ({
   id: "acknowledged-delivered",
-  says: "If a client's message was acknowledged, the members deliver it.",
+  description: "If a client's message was acknowledged, the members deliver it.",
   judge({ history, nodes }) {
     const delivered = new Set(nodes.flatMap(({ state }) => getValues(state)));
     for (const [index, { f, outcome, input }] of history.entries()) {
       if (f !== "broadcast" || outcome !== "ok" || typeof input !== "number" || delivered.has(input)) continue;
-      const says = `${input} was acknowledged, and at the end no member has delivered it.`;
-      return { verdict: "violated", says, operations: [index] };
+      const message = `${input} was acknowledged, and at the end no member has delivered it.`;
+      return { verdict: "violated", message, operations: [index] };
     }
-    return { verdict: "holds", says: "Every acknowledged message was delivered." };
+    return { verdict: "holds", message: "Every acknowledged message was delivered." };
   },
 });
 
 const readsMatchLog = <State>(getValues: ValuesGetter<State>): Property<State> => ({
   id: "reads-show-the-log",
-  says: "A read returns what its node had delivered by then: a prefix of its log, with everything acknowledged there before the read.",
+  description:
+    "A read returns what its node had delivered by then: a prefix of its log, with everything acknowledged there before the read.",
   judge({ history, nodes }) {
     for (const [index, { f, key, output, called }] of history.entries()) {
       if (f !== "read" || !Array.isArray(output)) continue;
@@ -92,18 +93,18 @@ const readsMatchLog = <State>(getValues: ValuesGetter<State>): Property<State> =
       const log = getValues(state);
       const result = (output as readonly number[]).join(" ");
       if (log.slice(0, output.length).join(" ") !== result) {
-        const says = `A read of ${name} showed ${result}; its log is ${log.join(" ")}.`;
-        return { verdict: "violated", kind: "not of the log", says, operations: [index] };
+        const message = `A read of ${name} showed ${result}; its log is ${log.join(" ")}.`;
+        return { verdict: "violated", kind: "not of the log", message, operations: [index] };
       }
       const missing = history.findIndex(
         (other) =>
           other.f === "broadcast" && other.key === key && other.returned < called && !output.includes(other.input),
       );
       if (missing === -1) continue;
-      const says = `${name} had acknowledged ${String(history[missing]!.input)}; a later read of it showed ${result || "nothing"}.`;
-      return { verdict: "violated", kind: "stale", says, operations: [missing, index] };
+      const message = `${name} had acknowledged ${String(history[missing]!.input)}; a later read of it showed ${result || "nothing"}.`;
+      return { verdict: "violated", kind: "stale", message, operations: [missing, index] };
     }
-    return { verdict: "holds", says: "All reads return a prefix of a log." };
+    return { verdict: "holds", message: "All reads return a prefix of a log." };
   },
 });
 

@@ -17,11 +17,11 @@ export interface KnownBug<State extends object, Requests extends Body, Replies e
   /** Kebab-case: "vote-not-durable". */
   readonly id: string;
   /** The bug, in one sentence. */
-  readonly says: string;
+  readonly description: string;
   /** Where this bug has occurred. */
   readonly seen: string;
   /** A link to a real report. Only cite sources you've read. */
-  readonly report?: { readonly says: string; readonly url: string };
+  readonly report?: { readonly description: string; readonly url: string };
   /** Misconfigured parameters, such as a quorum that's too small. */
   readonly config?: Partial<Config>;
   /** Returns the parts of the correct node that the mutant replaces. */
@@ -31,13 +31,13 @@ export interface KnownBug<State extends object, Requests extends Body, Replies e
   /** A run in which the bug causes a violation. Shrinking starts from it, and the lesson shows it. */
   readonly shows?: Scene;
   /** The lesson card for that run. Omit it to leave the bug out of the lesson. */
-  readonly card?: Pick<LessonBug, "property" | "title" | "harm" | "says">;
+  readonly card?: Pick<LessonBug, "property" | "title" | "impact" | "description">;
 }
 
 /** A system before its mutants are added. */
 export type CorrectSystem<State extends object, Requests extends Body, Replies extends Body, Config> = Omit<
   SystemDefinition<State, Requests, Replies, Config>,
-  "mutants" | "harm"
+  "mutants" | "counterexamples"
 >;
 
 /** Defines a system together with its mutants. */
@@ -48,16 +48,16 @@ export const withBugs = <State extends object, Requests extends Body, Replies ex
   defineSystem<State, Requests, Replies, Config>({
     ...correct,
     mutants: toMutants(bugs),
-    harm: Object.fromEntries(bugs.flatMap(({ id, shows }) => (shows === undefined ? [] : [[id, shows]]))),
+    counterexamples: Object.fromEntries(bugs.flatMap(({ id, shows }) => (shows === undefined ? [] : [[id, shows]]))),
   });
 
 /** Converts bug definitions to engine mutants. */
 export const toMutants = <State extends object, Requests extends Body, Replies extends Body, Config>(
   bugs: readonly KnownBug<State, Requests, Replies, Config>[],
 ): readonly Mutant<State, Requests, Replies, Config>[] =>
-  bugs.map(({ id, says, seen, config, overrides }) => ({
+  bugs.map(({ id, description, seen, config, overrides }) => ({
     id,
-    says,
+    description,
     seen,
     ...(config && { config }),
     ...(overrides && { node: (node) => injectBug(node, overrides) }),

@@ -6,7 +6,7 @@ type History = FinishedRun<unknown>["history"];
 
 interface ConsistencyModel {
   readonly id: string;
-  readonly says: string;
+  readonly description: string;
   /** The message for a run in which the property holds. */
   readonly holds: (history: History) => string;
   /** @param reduce Whether to search for a minimal set of conflicting operations. */
@@ -15,7 +15,7 @@ interface ConsistencyModel {
     reduce: boolean,
   ) =>
     | { readonly verdict: "holds" }
-    | { readonly verdict: "unknown"; readonly says: string }
+    | { readonly verdict: "unknown"; readonly message: string }
     | {
         readonly verdict: "violated";
         readonly contradiction: { readonly says: string; readonly operations: readonly number[] };
@@ -23,19 +23,24 @@ interface ConsistencyModel {
 }
 
 /** Builds a property that runs a consistency checker on the finished history. */
-export const createConsistencyProperty = <State>({ id, says, holds, check }: ConsistencyModel): Property<State> => ({
+export const createConsistencyProperty = <State>({
   id,
-  says,
+  description,
+  holds,
+  check,
+}: ConsistencyModel): Property<State> => ({
+  id,
+  description,
   judge({ history }, explain) {
     const result = check(history, explain);
-    if (result.verdict === "holds") return { verdict: "holds", says: holds(history) };
-    if (result.verdict === "unknown") return { verdict: "unknown", says: result.says };
+    if (result.verdict === "holds") return { verdict: "holds", message: holds(history) };
+    if (result.verdict === "unknown") return { verdict: "unknown", message: result.message };
     // A client that times out continues as a new process, but readers look for the client's name.
     const contradiction = nameProcesses(result.contradiction.says, (process) => {
       const operation = history.find((other) => other.process === process);
       return operation && `c${operation.client + 1}`;
     });
-    return { verdict: "violated", says: contradiction, operations: result.contradiction.operations };
+    return { verdict: "violated", message: contradiction, operations: result.contradiction.operations };
   },
 });
 
@@ -43,7 +48,8 @@ export const createConsistencyProperty = <State>({ id, says, holds, check }: Con
 export const linearizable = <State>(model: NamedModel<Value>): Property<State> =>
   createConsistencyProperty({
     id: "linearizable",
-    says: "All operations fit one order that respects real time: an operation that ended comes before any that started later.",
+    description:
+      "All operations fit one order that respects real time: an operation that ended comes before any that started later.",
     holds: (history) => `All ${history.length} operations fit a single order.`,
     check: (history, reduce) => checkLinearizable(history, model, { reduce }),
   });

@@ -25,8 +25,8 @@ it("counts clients that get a duplicate number", () => {
 
 it("detects two live workers holding the lock", () => {
   const { twoHolders } = leaseWithFencingSystem.measures.metrics!;
-  if (!("lasts" in twoHolders!)) throw new Error("twoHolders isn't a duration metric.");
-  const meter = twoHolders.lasts();
+  if (!("duration" in twoHolders!)) throw new Error("twoHolders isn't a duration metric.");
+  const meter = twoHolders.duration();
   const hasTwoHolders = (...workers: readonly (readonly [step: string, up?: boolean])[]): boolean => {
     const nodes = workers.map(([step, up = true], index) => ({
       name: `n${index}`,

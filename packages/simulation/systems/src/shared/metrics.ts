@@ -9,7 +9,7 @@ export const createNodeTimeMetric = <State>(
   minCount = 1,
 ): SystemMetric<State> => ({
   label,
-  lasts: () => (_node, nodes) => {
+  duration: () => (_node, nodes) => {
     let count = 0;
     for (const node of nodes) if (matches(node)) count += 1;
     return count >= minCount;
@@ -28,7 +28,7 @@ export const createOpenWorkTimeMetric = <State>(
   isOpen: (state: Readonly<State>, id: string) => boolean,
 ): SystemMetric<State> => ({
   label,
-  lasts() {
+  duration() {
     const cache = new Map<string, { readonly state: Readonly<State>; size: number; readonly open: Set<string> }>();
     const hasOpen = ({ name, state }: Observed<State>): boolean => {
       let cached = cache.get(name);
@@ -51,7 +51,7 @@ type Digest<State> = () => (node: Observed<State>) => number;
 /** Seconds during which live replicas diverge. */
 export const createDivergenceMetric = <State>(digest: Digest<State>): SystemMetric<State> => ({
   label: "time replicas disagree",
-  lasts() {
+  duration() {
     const computeDigest = digest();
     return (_node, nodes) => {
       let first: number | undefined;
@@ -155,12 +155,12 @@ export const createDetectorMetrics = <State>(
   },
   misjudged: {
     label: "time a healthy node is considered dead",
-    lasts: () => (_node, nodes) =>
+    duration: () => (_node, nodes) =>
       nodes.some((other) => other.up && nodes.some(({ up, state }) => up && suspects(state, other.name))),
   },
   unnoticed: {
     label: "time a crashed node is considered healthy",
-    lasts: () => (_node, nodes) =>
+    duration: () => (_node, nodes) =>
       nodes.some((dead) => !dead.up && nodes.some(({ up, state }) => up && !suspects(state, dead.name))),
   },
 });

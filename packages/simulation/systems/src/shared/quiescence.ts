@@ -12,7 +12,7 @@ const maxResends = 20;
 export function quiescence<State>(type: string, getItems: (body: Body) => readonly string[]): Property<State> {
   return {
     id: "traffic-ends",
-    says: "Replicas stop sending once they're in sync.",
+    description: "Replicas stop sending once they're in sync.",
     formerWording: quiescenceWording,
     watch() {
       const links = new Map<string, { readonly state: State; readonly acknowledged: Set<string>; resends: number }>();

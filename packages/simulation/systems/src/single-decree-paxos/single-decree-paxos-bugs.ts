@@ -25,7 +25,7 @@ const fromAnotherAcceptor = <Response extends Message>(
 export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, ProposeReply, PaxosConfig>[] = [
   {
     id: "promise-not-durable",
-    says: "After a crash, an acceptor forgets what it promised.",
+    description: "After a crash, an acceptor forgets what it promised.",
     seen: "Section 2.5 requires an acceptor to record its intended response in stable storage before sending it.",
     overrides: () => ({ durable: ["accepted"] }),
     // Acceptor 2 promises the higher number, restarts, and accepts the lower one.
@@ -41,11 +41,11 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
   },
   {
     id: "acceptance-not-durable",
-    says: "After a crash, an acceptor forgets what it accepted.",
+    description: "After a crash, an acceptor forgets what it accepted.",
     seen: "Section 2.5 requires stable storage. Any node that acknowledges before the data is on disk has this bug.",
     overrides: () => ({ durable: ["promised"] }),
     report: {
-      says: "ScyllaDB, issue 6149, where votes expired",
+      description: "ScyllaDB, issue 6149, where votes expired",
       url: "https://github.com/scylladb/scylladb/issues/6149",
     },
     shows: scene(
@@ -59,13 +59,14 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
     card: {
       property: "agreement",
       title: "Accepted in memory only",
-      harm: "One server restarts, and the next client gets a different value.",
-      says: "Servers 1, 2, and 3 have accepted A. Server 3 restarts, remembers nothing, and completes a quorum for B.",
+      impact: "One server restarts, and the next client gets a different value.",
+      description:
+        "Servers 1, 2, and 3 have accepted A. Server 3 restarts, remembers nothing, and completes a quorum for B.",
     },
   },
   {
     id: "accepts-below-promise",
-    says: "An acceptor accepts a proposal even though it has promised a higher number.",
+    description: "An acceptor accepts a proposal even though it has promised a higher number.",
     seen: "A common misreading of phase 2 (b): the condition “unless it has already responded to a prepare request having a number greater than n” is left out.",
     overrides: () => ({
       on: {
@@ -78,7 +79,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
   },
   {
     id: "acceptance-is-no-promise",
-    says: "An acceptor that has accepted a proposal later replaces it with a lower-numbered one.",
+    description: "An acceptor that has accepted a proposal later replaces it with a lower-numbered one.",
     seen: "A literal reading of phase 2 (b), which only compares against prepare requests. See Stack Overflow question 29880949, “Contradiction in Lamport's Paxos made simple paper”.",
     overrides: ({ on }) => ({
       on: {
@@ -101,7 +102,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
   },
   {
     id: "proposes-its-own-value",
-    says: "A proposer proposes its client's value, ignoring the values in the promises.",
+    description: "A proposer proposes its client's value, ignoring the values in the promises.",
     seen: "A common misreading of phase 2 (a): the promises are counted but not read.",
     overrides: ({ on }) => ({
       on: {
@@ -115,13 +116,15 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
     card: {
       property: "agreement",
       title: "Ignore what others have accepted",
-      harm: "Two clients get different values for the same decision.",
-      says: "The servers have accepted A from server 1. Server 2 ignores the value in their promises and proposes B.",
+      impact: "Two clients get different values for the same decision.",
+      description:
+        "The servers have accepted A from server 1. Server 2 ignores the value in their promises and proposes B.",
     },
   },
   {
     id: "adopts-first-promise",
-    says: "A proposer adopts the first value it sees in a promise instead of the highest-numbered proposal's value.",
+    description:
+      "A proposer adopts the first value it sees in a promise instead of the highest-numbered proposal's value.",
     seen: "A common misreading of phase 2 (a), which takes the value of the highest-numbered proposal among the responses.",
     overrides: ({ on }) => ({
       on: {
@@ -134,7 +137,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
   },
   {
     id: "half-is-a-quorum",
-    says: "Half of the acceptors, rounded down, count as a quorum.",
+    description: "Half of the acceptors, rounded down, count as a quorum.",
     seen: "A common off-by-one: two halves may not share an acceptor.",
     overrides: ({ on }) => ({
       on: {
@@ -146,7 +149,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
         },
       },
     }),
-    report: { says: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
+    report: { description: "Apache Geode, pull request 7126", url: "https://github.com/apache/geode/pull/7126" },
     shows: scene(
       { nodes: 5, shown: [0, 80] },
       call(20, "c1 propose n1"),
@@ -156,13 +159,13 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
     card: {
       property: "agreement",
       title: "A quorum of two out of five",
-      harm: "Each side of a partition chooses a different value.",
-      says: "The network partitions. Two servers choose A, and the other three choose B.",
+      impact: "Each side of a partition chooses a different value.",
+      description: "The network partitions. Two servers choose A, and the other three choose B.",
     },
   },
   {
     id: "counts-messages",
-    says: "A proposer counts replies instead of acceptors, so a duplicate reply counts twice.",
+    description: "A proposer counts replies instead of acceptors, so a duplicate reply counts twice.",
     seen: "A common bug. The paper assumes that messages can be duplicated (section 2.1).",
     overrides: ({ on }) => ({
       on: {
@@ -184,13 +187,15 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
     card: {
       property: "agreement",
       title: "One vote, counted twice",
-      harm: "A message arrives twice, and two clients get different values.",
-      says: "The network delivers each reply from server 2 twice. Server 1 counts three votes for A, but there are only two.",
+      impact: "A message arrives twice, and two clients get different values.",
+      description:
+        "The network delivers each reply from server 2 twice. Server 1 counts three votes for A, but there are only two.",
     },
   },
   {
     id: "forgets-when-learned",
-    says: "An acceptor that learns the chosen value discards what it accepted, so a late proposer chooses again.",
+    description:
+      "An acceptor that learns the chosen value discards what it accepted, so a late proposer chooses again.",
     seen: "ScyllaDB, issue 6154, “Conflicting LWT transactions may be committed due to pruning”.",
     overrides: ({ on }) => ({
       on: {
@@ -201,7 +206,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
         },
       },
     }),
-    report: { says: "ScyllaDB, issue 6154", url: "https://github.com/scylladb/scylladb/issues/6154" },
+    report: { description: "ScyllaDB, issue 6154", url: "https://github.com/scylladb/scylladb/issues/6154" },
     shows: scene(
       { nodes: 3, shown: [0, 210] },
       call(20, "c1 propose n1"),
@@ -213,13 +218,15 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
     card: {
       property: "agreement",
       title: "Delete the votes after the decision",
-      harm: "The decision was final, but the next client gets a different one.",
-      says: "Servers 1 and 2 learn that A is chosen and delete their votes for it. The next client finds no votes and gets C.",
+      impact: "The decision was final, but the next client gets a different one.",
+      description:
+        "Servers 1 and 2 learn that A is chosen and delete their votes for it. The next client finds no votes and gets C.",
     },
   },
   {
     id: "rejections-are-ignored",
-    says: "A proposer ignores the higher number in a rejection, tries its own next number, and is rejected again.",
+    description:
+      "A proposer ignores the higher number in a rejection, tries its own next number, and is rejected again.",
     seen: "A common omission, since section 2.2 calls reporting the higher number an optimization.",
     overrides: () => ({ on: { rejected: () => undefined } }),
     // Node 3 used many numbers before it crashed, and node 1 steps through all of them.
@@ -233,7 +240,7 @@ export const singleDecreePaxosBugs: readonly KnownBug<PaxosState, PaxosRequest, 
   },
   {
     id: "old-acceptances-count",
-    says: "A proposer that retries with a higher number counts acceptances of its previous number.",
+    description: "A proposer that retries with a higher number counts acceptances of its previous number.",
     seen: "A common bug: assuming that a reply is for the latest request, even though messages can be delayed arbitrarily (section 2.1).",
     overrides: ({ on }) => ({
       on: {

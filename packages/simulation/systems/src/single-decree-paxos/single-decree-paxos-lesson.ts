@@ -15,22 +15,25 @@ export const singleDecreePaxosLesson = defineLesson<PaxosState, PaxosRequest | P
     {
       at: 0,
       title: "Two proposals",
-      says: "One client proposes A, and another proposes B. Servers 1 and 2 send prepare requests numbered 5 and 6. Each needs three promises before it can propose a value.",
+      description:
+        "One client proposes A, and another proposes B. Servers 1 and 2 send prepare requests numbered 5 and 6. Each needs three promises before it can propose a value.",
     },
     {
       at: 30,
       title: "The higher number wins",
-      says: "Three servers have promised proposal 6 and will now reject proposal 5. But server 1 has already accepted A.",
+      description:
+        "Three servers have promised proposal 6 and will now reject proposal 5. But server 1 has already accepted A.",
     },
     {
       at: 38,
       title: "Server 2 adopts A",
-      says: "Server 2 learns of A and proposes it instead of B. That's the key rule: a value that may have been chosen is never replaced.",
+      description:
+        "Server 2 learns of A and proposes it instead of B. That's the key rule: a value that may have been chosen is never replaced.",
     },
     {
       at: 88,
       title: "A retry gets the same value",
-      says: "Server 1 retries with proposal 10. It finds A everywhere, so both clients get the same value.",
+      description: "Server 1 retries with proposal 10. It finds A everywhere, so both clients get the same value.",
     },
   ],
   mistakes: toLessonCards(singleDecreePaxosBugs),
@@ -46,7 +49,7 @@ export const singleDecreePaxosLesson = defineLesson<PaxosState, PaxosRequest | P
         const value = learned ?? accepted?.value;
         return {
           tone: getTone(promised),
-          ...(promised === 0 ? {} : { says: `promised ${promised}` }),
+          ...(promised === 0 ? {} : { description: `promised ${promised}` }),
           ...(attempt === null ? {} : { waits: true }),
           ...(value === undefined
             ? {}

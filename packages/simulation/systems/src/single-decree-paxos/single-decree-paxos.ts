@@ -189,7 +189,8 @@ const majority = ({ nodes }: { readonly nodes: readonly unknown[] }): number => 
 const chosenIsStable: Property<PaxosState> = {
   id: "chosen-stays",
   kind: "step",
-  says: "Once a value is chosen, every higher-numbered proposal has that value (P2b). Each proposal number has only one value.",
+  description:
+    "Once a value is chosen, every higher-numbered proposal has that value (P2b). Each proposal number has only one value.",
   watch() {
     const acceptances = new AcceptanceTracker();
     const last = new Map<string, Proposal>();
@@ -206,7 +207,7 @@ const chosenIsStable: Property<PaxosState> = {
 const promisesKept: Property<PaxosState> = {
   id: "promises-kept",
   kind: "step",
-  says: "An acceptor never breaks a promise or accepts a lower number, even after a crash (P1a).",
+  description: "An acceptor never breaks a promise or accepts a lower number, even after a crash (P1a).",
   watch() {
     const promises = new PromiseTracker();
     const last = new Map<string, number>();
@@ -223,7 +224,7 @@ const promisesKept: Property<PaxosState> = {
 const learnedIsChosen: Property<PaxosState> = {
   id: "learned-is-chosen",
   kind: "step",
-  says: "A process never learns that a value has been chosen unless it actually has been.",
+  description: "A process never learns that a value has been chosen unless it actually has been.",
   watch() {
     const acceptances = new AcceptanceTracker();
     return ({ name, state: { accepted, learned } }, nodes) => {
@@ -236,24 +237,24 @@ const learnedIsChosen: Property<PaxosState> = {
 
 const agreement: Property<PaxosState> = {
   id: "agreement",
-  says: "All clients get the same value, and it's a value that a client had already proposed.",
+  description: "All clients get the same value, and it's a value that a client had already proposed.",
   judge({ history }) {
     const completed = history.flatMap((operation, index) =>
       operation.outcome === "ok" ? [{ index, value: operation.output, at: operation.returned }] : [],
     );
     const [first] = completed;
-    if (first === undefined) return { verdict: "holds", says: "No client got a response." };
+    if (first === undefined) return { verdict: "holds", message: "No client got a response." };
     for (const other of completed) {
       if (other.value === first.value) continue;
-      const says = `One client was told ${String(first.value)}, another ${String(other.value)}.`;
-      return { verdict: "violated", kind: "two values", says, operations: [first.index, other.index] };
+      const message = `One client was told ${String(first.value)}, another ${String(other.value)}.`;
+      return { verdict: "violated", kind: "two values", message, operations: [first.index, other.index] };
     }
     const at = Math.min(...completed.map(({ at: returned }) => returned));
     if (history.some(({ input, called }) => input === first.value && called < at)) {
-      return { verdict: "holds", says: `${completed.length} responses agree on ${String(first.value)}.` };
+      return { verdict: "holds", message: `${completed.length} responses agree on ${String(first.value)}.` };
     }
-    const says = `The chosen value ${String(first.value)} was proposed by nobody.`;
-    return { verdict: "violated", kind: "value out of nowhere", says, operations: [first.index] };
+    const message = `The chosen value ${String(first.value)} was proposed by nobody.`;
+    return { verdict: "violated", kind: "value out of nowhere", message, operations: [first.index] };
   },
 };
 
@@ -293,7 +294,8 @@ export const defaultConfig: PaxosConfig = { retry: milliseconds(50) };
 export const correctSystem: CorrectSystem<PaxosState, PaxosRequest, ProposeReply, PaxosConfig> = {
   id: "single-decree-paxos",
   title: "Single-decree Paxos",
-  says: "Nodes choose one of the values that clients propose, and the choice is final, despite crashes and lost messages.",
+  description:
+    "Nodes choose one of the values that clients propose, and the choice is final, despite crashes and lost messages.",
   leavesOut: "A distinguished proposer. Instead, competing proposers back off for a random time and retry.",
   source: "Lamport, Paxos Made Simple, ACM SIGACT News 32(4), 2001, section 2",
   node: singleDecreePaxos,

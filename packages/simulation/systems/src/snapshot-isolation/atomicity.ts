@@ -21,7 +21,7 @@ class RowTracker {
 /** Peng and Dabek, section 2.2: the primary's outcome applies to all keys. */
 export const allOrNothing: Property<SnapshotState> = {
   id: "all-or-nothing",
-  says: "A transaction that is committed on one key is not rolled back on another.",
+  description: "A transaction that is committed on one key is not rolled back on another.",
   formerWording: atomicCommitWording,
   watch() {
     const rows = new RowTracker();
@@ -57,7 +57,8 @@ interface SeenRequest {
 /** Each operation writes a unique value, which identifies the writer of a version. */
 export const atMostOnce: Property<SnapshotState> = {
   id: "once-if-at-all",
-  says: "A client's transaction is committed at most once, with the requested writes, and never if it was rejected.",
+  description:
+    "A client's transaction is committed at most once, with the requested writes, and never if it was rejected.",
   formerWording: atMostOnceWording,
   watch() {
     const rows = new RowTracker();

@@ -41,7 +41,8 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
   [
     {
       id: "no-first-committer",
-      says: "A write is accepted even though another transaction has committed the same key since this one started, causing a lost update.",
+      description:
+        "A write is accepted even though another transaction has committed the same key since this one started, causing a lost update.",
       seen: "Berenson et al. (1995), section 4.2: without this rule, the level is no stronger than read consistency",
       overrides: ({ on }) => ({
         on: {
@@ -56,7 +57,7 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
           },
         },
       }),
-      report: { says: "TiDB, tested by Jepsen in 2019", url: "https://jepsen.io/analyses/tidb-2.1.7" },
+      report: { description: "TiDB, tested by Jepsen in 2019", url: "https://jepsen.io/analyses/tidb-2.1.7" },
       shows: scene(
         { nodes: 3, shown: [110, 260] },
         transact(20, "c1", [0, 1], [0, 1]),
@@ -66,13 +67,13 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
       card: {
         property: "snapshot-isolated",
         title: "No write conflict check",
-        harm: "Two people change the same rows. Both transactions commit, but one update is lost.",
-        says: "B and C have both read A. B commits, and C overwrites it without ever seeing it.",
+        impact: "Two people change the same rows. Both transactions commit, but one update is lost.",
+        description: "B and C have both read A. B commits, and C overwrites it without ever seeing it.",
       },
     },
     {
       id: "start-by-the-coordinator",
-      says: "A snapshot uses the last timestamp that the coordinator happens to know.",
+      description: "A snapshot uses the last timestamp that the coordinator happens to know.",
       seen: "A common optimization that saves a round trip to the timestamp oracle.",
       overrides: ({ on, replies }) => ({
         on: {
@@ -89,7 +90,8 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
     },
     {
       id: "secondary-first",
-      says: "A secondary key is committed before the primary, so if the primary is rolled back, the transaction is half applied.",
+      description:
+        "A secondary key is committed before the primary, so if the primary is rolled back, the transaction is half applied.",
       seen: "Peng and Dabek (2010), section 2.2: the reason one lock is the primary",
       overrides: ({ replies }) => ({
         replies: {
@@ -114,13 +116,15 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
       card: {
         property: "all-or-nothing",
         title: "Commit a secondary first",
-        harm: "A transaction is rolled back, but half of it stays.",
-        says: "The secondary row commits first, and server 2 crashes before committing the primary. B is rolled back there but survives in the other row.",
+        impact: "A transaction is rolled back, but half of it stays.",
+        description:
+          "The secondary row commits first, and server 2 crashes before committing the primary. B is rolled back there but survives in the other row.",
       },
     },
     {
       id: "reads-past-locks",
-      says: "A read doesn't wait for a lock older than its snapshot, so it misses the value that's then committed.",
+      description:
+        "A read doesn't wait for a lock older than its snapshot, so it misses the value that's then committed.",
       seen: "Peng and Dabek (2010), figure 6, line 10: a read checks for locks first",
       overrides: ({ on }) => ({
         on: {
@@ -139,13 +143,14 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
       card: {
         property: "snapshot-isolated",
         title: "Reads ignore locks",
-        harm: "You read half of a transaction: one row is new, and the other is old.",
-        says: "B is committed, but one of its rows is still locked. C doesn't wait for the lock, so it reads the old A there.",
+        impact: "You read half of a transaction: one row is new, and the other is old.",
+        description:
+          "B is committed, but one of its rows is still locked. C doesn't wait for the lock, so it reads the old A there.",
       },
     },
     {
       id: "locks-just-expire",
-      says: "An expired lock is removed without checking the primary to see whether the transaction committed.",
+      description: "An expired lock is removed without checking the primary to see whether the transaction committed.",
       seen: "A common bug: assuming that an abandoned lock can be ignored.",
       overrides: ({ on }) => ({
         on: {
@@ -159,7 +164,7 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
           },
         },
       }),
-      report: { says: "TiDB, issue 43540", url: "https://github.com/pingcap/tidb/issues/43540" },
+      report: { description: "TiDB, issue 43540", url: "https://github.com/pingcap/tidb/issues/43540" },
       shows: scene(
         { nodes: 3, shown: [92, 400] },
         ...twoWrites,
@@ -169,13 +174,14 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
       card: {
         property: "all-or-nothing",
         title: "Delete expired locks",
-        harm: "Your transaction committed, but half of it is gone.",
-        says: "B is committed, but server 3 doesn't know that yet. A reader finds the expired lock there and deletes it, along with half of B.",
+        impact: "Your transaction committed, but half of it is gone.",
+        description:
+          "B is committed, but server 3 doesn't know that yet. A reader finds the expired lock there and deletes it, along with half of B.",
       },
     },
     {
       id: "rollback-leaves-no-mark",
-      says: "A rollback leaves no record, so a late prewrite brings half of the transaction back.",
+      description: "A rollback leaves no record, so a late prewrite brings half of the transaction back.",
       seen: "A common omission; TiKV keeps rollback records for that reason.",
       overrides: ({ on, replies }) => {
         const clearRollbacks = (state: SnapshotState): void => {
@@ -211,7 +217,8 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
     },
     {
       id: "rollback-takes-any-lock",
-      says: "A rollback removes any lock on the key, even another transaction's, so that transaction's write is lost.",
+      description:
+        "A rollback removes any lock on the key, even another transaction's, so that transaction's write is lost.",
       seen: "NoKV, issue 40, “Percolator rollback can delete lock from a different transaction”",
       overrides: ({ on }) => ({
         on: {
@@ -224,13 +231,14 @@ export const snapshotIsolationBugs: readonly KnownBug<SnapshotState, SnapshotReq
     },
     {
       id: "any-timestamp-will-do",
-      says: "A duplicate reply to the start timestamp request is used as the commit timestamp, which then precedes the locks.",
+      description:
+        "A duplicate reply to the start timestamp request is used as the commit timestamp, which then precedes the locks.",
       seen: "The first version of this implementation, where a fuzzing campaign found it at seed 114.",
       overrides: ({ replies }) => ({ replies: { started: replies["step"]!, timed: replies["step"]! } }),
     },
     {
       id: "oracle-not-durable",
-      says: "After a crash, the oracle reissues old timestamps.",
+      description: "After a crash, the oracle reissues old timestamps.",
       seen: "Peng and Dabek (2010), section 2.3: the oracle writes timestamps to stable storage before issuing them",
       overrides: () => ({ durable: ["rows", "seen"] }),
     },

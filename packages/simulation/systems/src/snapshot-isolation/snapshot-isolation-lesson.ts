@@ -22,17 +22,20 @@ export const snapshotIsolationLesson = defineLesson<SnapshotState, (SnapshotRequ
     {
       at: 0,
       title: "Lock, then commit",
-      says: "A writes two rows on two servers. It locks both and gets a commit timestamp from server 1. Only then do the rows become visible.",
+      description:
+        "A writes two rows on two servers. It locks both and gets a commit timestamp from server 1. Only then do the rows become visible.",
     },
     {
       at: 92,
       title: "A concurrent read",
-      says: "B overwrites both rows while C reads them. C started before B committed, so it sees the old A in both, never a mix.",
+      description:
+        "B overwrites both rows while C reads them. C started before B committed, so it sees the old A in both, never a mix.",
     },
     {
       at: 222,
       title: "A write conflict",
-      says: "D and E have both read B and try to overwrite it. D commits first, so E aborts. Otherwise D's update would be lost.",
+      description:
+        "D and E have both read B and try to overwrite it. D commits first, so E aborts. Otherwise D's update would be lost.",
     },
   ],
   mistakes: toLessonCards(snapshotIsolationBugs),
@@ -46,8 +49,11 @@ export const snapshotIsolationLesson = defineLesson<SnapshotState, (SnapshotRequ
       if (new Set(values).size > 1) {
         const newest = values.toSorted().at(-1)!;
         return [
-          { says: `both rows: ${newest}`, effect: history.findIndex((_, index) => getValueLabel(index) === newest) },
-          { says: `sees ${values.join(" and ")}`, answer },
+          {
+            description: `both rows: ${newest}`,
+            effect: history.findIndex((_, index) => getValueLabel(index) === newest),
+          },
+          { description: `sees ${values.join(" and ")}`, answer },
         ];
       }
     }
@@ -57,8 +63,8 @@ export const snapshotIsolationLesson = defineLesson<SnapshotState, (SnapshotRequ
       .toSorted((a, b) => getCommitTimestamp(a) - getCommitTimestamp(b))
       .slice(-2);
     return [
-      { says: `${getValueLabel(first!)} is committed`, answer: first! },
-      { says: `${getValueLabel(second!)} overwrites it`, answer: second! },
+      { description: `${getValueLabel(first!)} is committed`, answer: first! },
+      { description: `${getValueLabel(second!)} overwrites it`, answer: second! },
     ];
   },
   looks(history) {
@@ -66,7 +72,7 @@ export const snapshotIsolationLesson = defineLesson<SnapshotState, (SnapshotRequ
     return {
       node: ({ clock, rows }, node) =>
         node === 0
-          ? { waits: true, says: `time ${clock}` }
+          ? { waits: true, description: `time ${clock}` }
           : {
               items: [...rows]
                 .toSorted(([a], [b]) => a - b)

@@ -205,7 +205,8 @@ function createWorkload(size: WorkloadSize): Workload<SnapshotRequest, SnapshotR
 export const correctSystem: CorrectSystem<SnapshotState, SnapshotRequest, SnapshotReply, SnapshotConfig> = {
   id: "snapshot-isolation",
   title: "Snapshot isolation across shards",
-  says: "Transactions read a snapshot at a timestamp from an oracle and write in two phases. A primary lock decides the outcome.",
+  description:
+    "Transactions read a snapshot at a timestamp from an oracle and write in two phases. A primary lock decides the outcome.",
   leavesOut:
     "The oracle and each shard are single nodes. Old versions are kept forever. Write skew is possible, since snapshot isolation allows it.",
   source: "Berenson et al. (SIGMOD 1995); Peng and Dabek, Percolator (OSDI 2010)",

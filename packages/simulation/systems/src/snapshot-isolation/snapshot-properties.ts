@@ -45,7 +45,8 @@ const violated = (violation: Violation, operations: readonly number[] = []): Pro
 /** Snapshot isolation (Berenson et al., section 4.2), decided from timestamps and committed versions. Write skew is allowed. */
 export const snapshotIsolated: Property<SnapshotState> = {
   id: "snapshot-isolated",
-  says: "A transaction reads what was committed when it started, and two transactions that write the same key never overlap.",
+  description:
+    "A transaction reads what was committed when it started, and two transactions that write the same key never overlap.",
   judge(run) {
     const results = collectClientResults(run);
     const versions = collectVersions(run);
@@ -54,7 +55,7 @@ export const snapshotIsolated: Property<SnapshotState> = {
       findInconsistentSnapshot(results, versions) ??
       findStaleSnapshot(results) ?? {
         verdict: "holds",
-        says: `${results.length} transactions each read one snapshot.`,
+        message: `${results.length} transactions each read one snapshot.`,
       }
     );
   },
@@ -145,7 +146,7 @@ export function findMissingWrite(
 /** Every write of an acknowledged transaction is present. */
 export const acknowledgedIsPresent: Property<SnapshotState> = {
   id: "answered-is-there",
-  says: "All writes of an acknowledged transaction are present, and every lock names a primary that was locked.",
+  description: "All writes of an acknowledged transaction are present, and every lock names a primary that was locked.",
   judge(run) {
     const versions = collectVersions(run);
     const rows = collectRows(run);
@@ -172,6 +173,6 @@ export const acknowledgedIsPresent: Property<SnapshotState> = {
         [index],
       );
     }
-    return { verdict: "holds", says: "Every acknowledged transaction is complete." };
+    return { verdict: "holds", message: "Every acknowledged transaction is complete." };
   },
 };

@@ -31,10 +31,11 @@ function withUpdateFilter(accepts: (update: Update, state: SwimState) => boolean
 export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfig>[] = [
   {
     id: "suspects-can-not-refute",
-    says: "A suspected member doesn't increment its incarnation number, so it's declared faulty even though it responds.",
+    description:
+      "A suspected member doesn't increment its incarnation number, so it's declared faulty even though it responds.",
     seen: "A common misreading of section 4.2: an “alive” message with the same incarnation doesn't override a suspicion.",
     report: {
-      says: "HashiCorp’s memberlist, issue 311",
+      description: "HashiCorp’s memberlist, issue 311",
       url: "https://github.com/hashicorp/memberlist/issues/311",
     },
     // A member tracks all the others, but ignores updates about itself.
@@ -47,13 +48,14 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
     card: {
       property: "recovers",
       title: "Refutations are ignored",
-      harm: "A healthy server is permanently removed from the cluster.",
-      says: "Server 3 pauses briefly. It learns that it's suspected and replies that it's alive, but nobody believes it.",
+      impact: "A healthy server is permanently removed from the cluster.",
+      description:
+        "Server 3 pauses briefly. It learns that it's suspected and replies that it's alive, but nobody believes it.",
     },
   },
   {
     id: "faulty-overrides-all",
-    says: "“Faulty” overrides a later incarnation, so a partitioned member can never rejoin.",
+    description: "“Faulty” overrides a later incarnation, so a partitioned member can never rejoin.",
     seen: "A literal reading of section 4.2, without the new identity that a rejoining member needs.",
     overrides: withUpdateFilter(({ member }, { beliefs }) => beliefs.get(member)?.status !== "faulty"),
     shows: scene(
@@ -64,33 +66,34 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
     card: {
       property: "recovers",
       title: "Once dead, always dead",
-      harm: "A server recovers but never gets work again.",
-      says: "Server 3 was down and is back. The others have declared it dead and ignore all later updates about it.",
+      impact: "A server recovers but never gets work again.",
+      description:
+        "Server 3 was down and is back. The others have declared it dead and ignore all later updates about it.",
     },
   },
   {
     id: "no-suspicion",
-    says: "A member that doesn't respond within one protocol period is immediately declared faulty.",
+    description: "A member that doesn't respond within one protocol period is immediately declared faulty.",
     seen: "The basic protocol in section 3. Section 4.2 improves on it because lossy networks and slow processes caused too many false positives.",
-    report: { says: "Percas, issue 45", url: "https://github.com/scopedb/percas/issues/45" },
+    report: { description: "Percas, issue 45", url: "https://github.com/scopedb/percas/issues/45" },
     config: { suspicion: 0 },
     shows: scene({ nodes: 4, seed: 1, shown: [190, 400] }, call(330, "c1 members n1"), pause([200, 320], "n3")),
     card: {
       property: "faulty-after-suspicion",
       title: "One missed ack is enough",
-      harm: "A healthy server is removed from the cluster, and its work is moved for nothing.",
-      says: "Server 3 pauses briefly. The others declare it dead without suspecting it first.",
+      impact: "A healthy server is removed from the cluster, and its work is moved for nothing.",
+      description: "Server 3 pauses briefly. The others declare it dead without suspecting it first.",
     },
   },
   {
     id: "incarnation-not-on-disk",
-    says: "A restarted member goes back to incarnation 0, which is lower than the one the others know.",
+    description: "A restarted member goes back to incarnation 0, which is lower than the one the others know.",
     seen: "A common bug, since the protocol doesn't cover restarts.",
     overrides: () => ({ durable: [] }),
   },
   {
     id: "late-acknowledgement-counts",
-    says: "An ack from an earlier target counts for the current one, so a crashed member seems to respond.",
+    description: "An ack from an earlier target counts for the current one, so a crashed member seems to respond.",
     seen: "A common bug when acks have no sequence number.",
     overrides: ({ replies }) => ({
       replies: {
@@ -100,7 +103,8 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
   },
   {
     id: "late-news-not-read",
-    says: "An ack that arrives after its period is discarded along with its piggybacked updates, so a member that refuted in time is declared faulty.",
+    description:
+      "An ack that arrives after its period is discarded along with its piggybacked updates, so a member that refuted in time is declared faulty.",
     seen: "A common bug: matching a reply to its request before processing the rest of the message.",
     overrides: ({ replies }) => ({
       replies: {
@@ -118,7 +122,7 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
   },
   {
     id: "helpers-answer-themselves",
-    says: "The intermediary acks a ping-req itself, so any live member vouches for a dead one.",
+    description: "The intermediary acks a ping-req itself, so any live member vouches for a dead one.",
     seen: "A common bug with ping-req: mistaking the intermediary's ack for the target's.",
     overrides: ({ on }) => ({
       on: {
@@ -132,13 +136,15 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
     card: {
       property: "crashed-are-suspected",
       title: "Any ack counts",
-      harm: "Requests still go to a server that died long ago.",
-      says: "Server 3 is down. The servers asked to probe it send their own acks, which are counted as acks from server 3.",
+      impact: "Requests still go to a server that died long ago.",
+      description:
+        "Server 3 is down. The servers asked to probe it send their own acks, which are counted as acks from server 3.",
     },
   },
   {
     id: "helpers-ask-in-vain",
-    says: "Only direct acks count. Other members are asked to ping the target, but the acks they relay are ignored.",
+    description:
+      "Only direct acks count. Other members are asked to ping the target, but the acks they relay are ignored.",
     seen: "A common bug: looking up an ack by its sender.",
     overrides: ({ replies }) => ({
       replies: {
@@ -152,14 +158,15 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
   },
   {
     id: "nobody-else-is-asked",
-    says: "There's no ping-req, so one lost message or bad link makes a member a suspect.",
+    description: "There's no ping-req, so one lost message or bad link makes a member a suspect.",
     seen: "A common shortcut: pinging without section 3.1's indirect probe.",
     config: { helpers: 0 },
     shows: scene({ nodes: 3, seed: 3103, calm: true, settles: 425, shown: [0, 325] }, cut([0, 9001], "n1 | n2")),
   },
   {
     id: "suspects-are-left-out",
-    says: "The membership list excludes suspects, so a slow member is dropped before it can refute the suspicion.",
+    description:
+      "The membership list excludes suspects, so a slow member is dropped before it can refute the suspicion.",
     seen: "A common bug: treating a suspicion as a confirmed failure.",
     overrides: () => ({
       on: {
@@ -173,13 +180,14 @@ export const swimBugs: readonly KnownBug<SwimState, Requests, Replies, SwimConfi
     card: {
       property: "members-are-named",
       title: "Suspected is as good as dead",
-      harm: "A healthy server is dropped before anyone knows whether it has failed.",
-      says: "Server 3 pauses, and the others suspect it. Clients now get a membership list without it, even though nothing has been decided.",
+      impact: "A healthy server is dropped before anyone knows whether it has failed.",
+      description:
+        "Server 3 pauses, and the others suspect it. Clients now get a membership list without it, even though nothing has been decided.",
     },
   },
   {
     id: "targets-at-random",
-    says: "Targets are chosen at random in every period, so a crashed member can go unprobed indefinitely.",
+    description: "Targets are chosen at random in every period, so a crashed member can go unprobed indefinitely.",
     seen: "The basic protocol in section 3.1. Section 4.3 adds round-robin probing, which bounds the time.",
     overrides: ({ timers }) => ({
       timers: {

@@ -23,22 +23,26 @@ export const swimLesson = defineLesson<SwimState, Message>({
     {
       at: 110,
       title: "One ping per round",
-      says: "In each round, every server pings just one peer. With all-to-all heartbeats, each server's load would grow with the cluster.",
+      description:
+        "In each round, every server pings just one peer. With all-to-all heartbeats, each server's load would grow with the cluster.",
     },
     {
       at: 190,
       title: "An indirect probe",
-      says: "Server 3 crashes and misses a ping. The sender asks two other servers to ping it, in case only its own link is bad.",
+      description:
+        "Server 3 crashes and misses a ping. The sender asks two other servers to ping it, in case only its own link is bad.",
     },
     {
       at: 280,
       title: "Suspected, not dead",
-      says: "Server 3 is now a suspect, and that update spreads with the next pings and acks. If it were alive, it could refute the suspicion.",
+      description:
+        "Server 3 is now a suspect, and that update spreads with the next pings and acks. If it were alive, it could refute the suspicion.",
     },
     {
       at: 520,
       title: "Declared dead",
-      says: "Three rounds pass with no refutation, so server 3 is removed. All servers agree on this without a central membership list.",
+      description:
+        "Three rounds pass with no refutation, so server 3 is removed. All servers agree on this without a central membership list.",
     },
   ],
   mistakes: toLessonCards(swimBugs),
@@ -47,8 +51,8 @@ export const swimLesson = defineLesson<SwimState, Message>({
     const members = run.history[answer]!.output as readonly string[];
     const misjudged = run.nodes.findIndex(({ name, up }) => up !== members.includes(name));
     return [
-      { says: `is ${run.nodes[misjudged]!.up ? "up" : "down"}`, node: misjudged, who: "server" },
-      { says: formatMembers(members), answer },
+      { description: `is ${run.nodes[misjudged]!.up ? "up" : "down"}`, node: misjudged, who: "server" },
+      { description: formatMembers(members), answer },
     ];
   },
   looks: () => ({

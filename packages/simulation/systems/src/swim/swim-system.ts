@@ -42,7 +42,8 @@ const formatUpdate = ({ member, incarnation, status }: Update): string =>
 /** Section 4.2: a suspect gets time to refute before anyone declares it faulty. Clocks may drift by 10%. */
 const faultyAfterSuspicion: Property<SwimState> = {
   id: "faulty-after-suspicion",
-  says: "A member is declared faulty only after it has been suspected for the suspicion timeout, in the same incarnation.",
+  description:
+    "A member is declared faulty only after it has been suspected for the suspicion timeout, in the same incarnation.",
   formerWording: suspicionTimeoutWording,
   watch() {
     const suspected = new Map<string, Microseconds>();
@@ -67,7 +68,7 @@ const faultyAfterSuspicion: Property<SwimState> = {
 /** Section 4.2: every suspicion is eventually refuted or confirmed. */
 export const suspicionsEnd: Property<SwimState> = {
   id: "suspicions-end",
-  says: "A suspect that doesn't refute the suspicion is declared faulty when the suspicion timeout expires.",
+  description: "A suspect that doesn't refute the suspicion is declared faulty when the suspicion timeout expires.",
   formerWording: suspicionsEndWording,
   watch() {
     const getState = cachePerIncarnation<Map<string, Belief>>(() => new Map());
@@ -93,7 +94,8 @@ export const suspicionsEnd: Property<SwimState> = {
 /** Completeness (section 3.1), per period: a member that doesn't respond isn't considered alive. */
 const crashedAreSuspected: Property<SwimState> = {
   id: "crashed-are-suspected",
-  says: "A member that's down for the whole period in which it's probed is no longer considered alive in that incarnation.",
+  description:
+    "A member that's down for the whole period in which it's probed is no longer considered alive in that incarnation.",
   formerWording: crashDetectionWording,
   watch() {
     const probes = new Map<
@@ -129,7 +131,7 @@ const crashedAreSuspected: Property<SwimState> = {
 const everyMemberIsProbed: Property<SwimState> = {
   id: "every-member-is-probed",
   kind: "step",
-  says: "There are at most 2(n − 1) − 1 periods between two probes of the same member.",
+  description: "There are at most 2(n − 1) − 1 periods between two probes of the same member.",
   formerWording: probeCoverageWording,
   watch() {
     const getState = cachePerIncarnation<Map<string, number>>(() => new Map());
@@ -150,7 +152,7 @@ const everyMemberIsProbed: Property<SwimState> = {
 /** Section 4.2: a suspect is a member until it is declared faulty. */
 const membersAreReported: Property<SwimState> = {
   id: "members-are-named",
-  says: "A membership query returns exactly the members not considered faulty, including suspects.",
+  description: "A membership query returns exactly the members not considered faulty, including suspects.",
   formerWording: reportedMembersWording,
   watch:
     () =>
@@ -196,7 +198,8 @@ function createWorkload(size: WorkloadSize): Workload<SwimRequest, SwimReply> {
 export const correctSystem: CorrectSystem<SwimState, Requests, Replies, SwimConfig> = {
   id: "swim",
   title: "SWIM membership",
-  says: "Each member probes one peer at a time, tries indirect probes before suspecting it, and gives a suspect time to refute before declaring it faulty. Membership updates piggyback on these messages.",
+  description:
+    "Each member probes one peer at a time, tries indirect probes before suspecting it, and gives a suspect time to refute before declaring it faulty. Membership updates piggyback on these messages.",
   leavesOut:
     "Joining and leaving (the group is fixed), and choosing random recipients in large groups. A faulty member can come back.",
   source:

@@ -20,20 +20,20 @@ export const twoPhaseCommitBugs: readonly KnownBug<
 >[] = [
   {
     id: "vote-not-durable",
-    says: "After a crash, a participant forgets that it voted yes.",
+    description: "After a crash, a participant forgets that it voted yes.",
     seen: "Bernstein et al., section 7.4: the yes record is forced to the log before the vote is sent.",
     overrides: () => ({ durable: ["commits", "begun", "outcomes"] }),
     shows: scene({ nodes: 3, shown: [0, 100] }, transfer(10, "c1", 5), crash([20, 26], "n3")),
     card: {
       property: "told-as-decided",
       title: "A yes vote isn't durable",
-      harm: "Money appears from nowhere.",
-      says: "Bank 3 votes yes and crashes. When A commits, the bank no longer knows how much to pay.",
+      impact: "Money appears from nowhere.",
+      description: "Bank 3 votes yes and crashes. When A commits, the bank no longer knows how much to pay.",
     },
   },
   {
     id: "commit-not-logged",
-    says: "The coordinator announces a commit without logging it.",
+    description: "The coordinator announces a commit without logging it.",
     seen: "Bernstein et al., section 7.4: the commit record is forced to the log before the decision is sent.",
     overrides: () => ({ durable: ["begun", "prepared", "outcomes"] }),
     shows: scene(
@@ -45,27 +45,30 @@ export const twoPhaseCommitBugs: readonly KnownBug<
     card: {
       property: "atomic",
       title: "Decided in memory only",
-      harm: "One bank commits the transfer, but the other is told to abort.",
-      says: "Server 1 decides to commit A, notifies bank 2, and crashes. It restarts with no record of the decision and tells bank 3 to abort.",
+      impact: "One bank commits the transfer, but the other is told to abort.",
+      description:
+        "Server 1 decides to commit A, notifies bank 2, and crashes. It restarts with no record of the decision and tells bank 3 to abort.",
     },
   },
   {
     id: "doubts-outlive-a-crash",
-    says: "A participant that restarts in doubt doesn't ask for the outcome, so the prepared transaction locks its money forever.",
+    description:
+      "A participant that restarts in doubt doesn't ask for the outcome, so the prepared transaction locks its money forever.",
     seen: "Orphaned prepared transactions, as in Greenplum, pull request 10393, which looks for them periodically.",
-    report: { says: "Greenplum, pull request 10393", url: "https://github.com/greenplum-db/gpdb/pull/10393" },
+    report: { description: "Greenplum, pull request 10393", url: "https://github.com/greenplum-db/gpdb/pull/10393" },
     overrides: () => ({ start: () => undefined }),
     shows: scene({ nodes: 3, settles: 4000, shown: [0, 120] }, transfer(10, "c1", 5), crash([26, 60], "n3")),
     card: {
       property: "recovers",
       title: "An orphaned transaction",
-      harm: "Your money stays reserved forever.",
-      says: "Bank 3 restarts after voting yes on A, and misses the commit. It never asks for the outcome, so the money stays reserved.",
+      impact: "Your money stays reserved forever.",
+      description:
+        "Bank 3 restarts after voting yes on A, and misses the commit. It never asks for the outcome, so the money stays reserved.",
     },
   },
   {
     id: "aborts-in-doubt",
-    says: "A participant that has voted yes aborts unilaterally if it receives no decision.",
+    description: "A participant that has voted yes aborts unilaterally if it receives no decision.",
     seen: "A common attempt to avoid blocking, which shows why two-phase commit can't avoid it.",
     overrides: () => ({
       timers: {
@@ -78,13 +81,14 @@ export const twoPhaseCommitBugs: readonly KnownBug<
     card: {
       property: "atomic",
       title: "Abort on timeout",
-      harm: "One bank credits the money, but the other never pays it.",
-      says: "Both banks have voted yes on A when the network partitions. Bank 3 times out waiting for the decision and aborts A.",
+      impact: "One bank credits the money, but the other never pays it.",
+      description:
+        "Both banks have voted yes on A when the network partitions. Bank 3 times out waiting for the decision and aborts A.",
     },
   },
   {
     id: "missing-vote-counts-as-yes",
-    says: "If one vote is missing after the timeout, the coordinator commits.",
+    description: "If one vote is missing after the timeout, the coordinator commits.",
     seen: "A common bug: treating silence as consent.",
     overrides: ({ timers }) => ({
       timers: {
@@ -106,13 +110,14 @@ export const twoPhaseCommitBugs: readonly KnownBug<
     card: {
       property: "atomic",
       title: "No vote counts as yes",
-      harm: "One bank credits money that the other doesn't have.",
-      says: "Bank 3 can't cover B and votes no, but the message is lost. Server 1 counts the missing vote as yes, and only bank 2 commits B.",
+      impact: "One bank credits money that the other doesn't have.",
+      description:
+        "Bank 3 can't cover B and votes no, but the message is lost. Server 1 counts the missing vote as yes, and only bank 2 commits B.",
     },
   },
   {
     id: "presumes-commit",
-    says: "When asked about a transaction that isn't in its log, the coordinator replies commit.",
+    description: "When asked about a transaction that isn't in its log, the coordinator replies commit.",
     seen: "Presumed commit without a record that the transaction began (Mohan et al. 1986 force that record for this reason).",
     overrides: () => ({
       on: {
@@ -124,7 +129,8 @@ export const twoPhaseCommitBugs: readonly KnownBug<
   },
   {
     id: "presumes-while-voting",
-    says: "When asked about a transaction with votes outstanding, the coordinator replies abort but keeps counting.",
+    description:
+      "When asked about a transaction with votes outstanding, the coordinator replies abort but keeps counting.",
     seen: "A common bug in presumed abort: treating “not in the log” as “aborted” while the coordinator can still commit.",
     overrides: ({ on }) => ({
       on: { inquire: (state, message, ctx) => on.inquire({ ...state, voting: new Map() }, message, ctx) },
@@ -132,7 +138,8 @@ export const twoPhaseCommitBugs: readonly KnownBug<
   },
   {
     id: "votes-anew",
-    says: "A participant that voted no votes again when the request is retried, so the coordinator may count a yes and commit.",
+    description:
+      "A participant that voted no votes again when the request is retried, so the coordinator may count a yes and commit.",
     seen: "A common bug with retransmission: only yes votes are looked up, on the assumption that a no ends the transaction.",
     overrides: ({ on }) => ({
       on: {
@@ -157,7 +164,7 @@ export const twoPhaseCommitBugs: readonly KnownBug<
   },
   {
     id: "request-taken-twice",
-    says: "If the network duplicates a request, it's voted on twice.",
+    description: "If the network duplicates a request, it's voted on twice.",
     seen: "A common bug when at-least-once delivery meets an operation that isn't idempotent.",
     overrides: ({ on }) => ({
       on: {

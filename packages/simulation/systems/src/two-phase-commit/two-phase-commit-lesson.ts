@@ -30,22 +30,25 @@ export const twoPhaseCommitLesson = defineLesson<TwoPhaseCommitState, Message>({
     {
       at: 0,
       title: "Prepare, then commit",
-      says: "A client moves 5 from bank 3 to bank 2, and server 1 coordinates. It first asks both banks to prepare. They commit A only after both have voted yes.",
+      description:
+        "A client moves 5 from bank 3 to bank 2, and server 1 coordinates. It first asks both banks to prepare. They commit A only after both have voted yes.",
     },
     {
       at: 62,
       title: "A bank votes no",
-      says: "B asks for 6, but bank 3 has only 5 left. One no vote is enough, so both banks abort B.",
+      description: "B asks for 6, but bank 3 has only 5 left. One no vote is enough, so both banks abort B.",
     },
     {
       at: 112,
       title: "The coordinator crashes",
-      says: "Both banks have voted yes on C but get no decision. They're in doubt, so they keep the money reserved and wait: two-phase commit blocks.",
+      description:
+        "Both banks have voted yes on C but get no decision. They're in doubt, so they keep the money reserved and wait: two-phase commit blocks.",
     },
     {
       at: 222,
       title: "The coordinator recovers",
-      says: "Server 1 finds no decision for C in its log, so C never committed. The banks ask, learn that C aborted, and release the money.",
+      description:
+        "Server 1 finds no decision for C in its log, so C never committed. The banks ask, learn that C aborted, and release the money.",
     },
   ],
   mistakes: toLessonCards(twoPhaseCommitBugs),
@@ -57,7 +60,7 @@ export const twoPhaseCommitLesson = defineLesson<TwoPhaseCommitState, Message>({
       ) ?? [];
     if (id !== undefined) {
       return banks.map(({ outcomes }, bank) => ({
-        says: outcomes.get(id) === "commit" ? `commits ${getLabel(id)}` : "doesn't",
+        description: outcomes.get(id) === "commit" ? `commits ${getLabel(id)}` : "doesn't",
         node: bank + 1,
         who: "bank",
       }));
@@ -66,15 +69,15 @@ export const twoPhaseCommitLesson = defineLesson<TwoPhaseCommitState, Message>({
       const inDoubt = [...prepared.keys()].find((candidate) => !outcomes.has(candidate));
       if (inDoubt !== undefined)
         return [
-          { says: `${getLabel(inDoubt)} is done`, answer: 0 },
-          { says: "is still waiting", node: bank + 1, who: "bank" },
+          { description: `${getLabel(inDoubt)} is done`, answer: 0 },
+          { description: "is still waiting", node: bank + 1, who: "bank" },
         ];
     }
     const before = banks.reduce((sum, { config }) => sum + config.funds, 0);
     const after = banks.reduce((sum, bank) => sum + computeBalance(bank), 0);
     return [
-      { says: `${before} before`, node: 0 },
-      { says: `${after} after`, node: 0 },
+      { description: `${before} before`, node: 0 },
+      { description: `${after} after`, node: 0 },
     ];
   },
   looks() {
@@ -85,7 +88,7 @@ export const twoPhaseCommitLesson = defineLesson<TwoPhaseCommitState, Message>({
     const toCoordinatorView = ({ voting, commits }: TwoPhaseCommitState): NodeView => ({
       leads: true,
       tone: 0,
-      says: voting.size > 0 ? "collecting votes" : "coordinator",
+      description: voting.size > 0 ? "collecting votes" : "coordinator",
       items: [
         ...commits.map((id) => toItemView(id, "commit")),
         ...[...voting.keys()].map((id) => toItemView(id, undefined)),
@@ -97,7 +100,7 @@ export const twoPhaseCommitLesson = defineLesson<TwoPhaseCommitState, Message>({
         const { prepared, outcomes } = state;
         const ids = new Set([...prepared.keys(), ...outcomes.keys()]);
         return {
-          says: `holds ${computeBalance(state)}`,
+          description: `holds ${computeBalance(state)}`,
           items: [...ids].map((id) => toItemView(id, outcomes.get(id))),
         };
       },

@@ -186,7 +186,8 @@ export function decide(state: State, transaction: string, voting: Voting, outcom
 
 const atomic: Property<State> = {
   id: "atomic",
-  says: "No participant commits a transaction that another aborts, or that the coordinator hasn't decided to commit.",
+  description:
+    "No participant commits a transaction that another aborts, or that the coordinator hasn't decided to commit.",
   formerWording: atomicityWording,
   watch() {
     const outcomes = new Map<string, { readonly outcome: string; readonly node: string }>();
@@ -221,7 +222,7 @@ const atomic: Property<State> = {
 const allHaveVotedYes: Property<State> = {
   id: "all-have-voted-yes",
   kind: "step",
-  says: "A transaction is committed only when both of its participants have voted yes.",
+  description: "A transaction is committed only when both of its participants have voted yes.",
   formerWording: unanimousVoteWording,
   watch() {
     const checked = new Map<string, number>();
@@ -241,7 +242,7 @@ const allHaveVotedYes: Property<State> = {
 
 export const noOverdraft: Property<State> = {
   id: "solvent",
-  says: "No account is ever overdrawn.",
+  description: "No account is ever overdrawn.",
   formerWording: solvencyWording,
   watch: () => (node) => {
     const funds = computeBalance(node.state);
@@ -253,7 +254,7 @@ export const noOverdraft: Property<State> = {
 
 export const responseMatchesDecision: Property<State> = {
   id: "told-as-decided",
-  says: "All participants end up with the outcome reported to the client, and no money appears or disappears.",
+  description: "All participants end up with the outcome reported to the client, and no money appears or disappears.",
   judge({ history, nodes }) {
     const [coordinator, ...accounts] = nodes;
     for (const [index, { client, outcome, output }] of history.entries()) {
@@ -281,7 +282,7 @@ export const responseMatchesDecision: Property<State> = {
     const sum = accounts.reduce((total, { state }) => total + computeBalance(state), 0);
     const expected = accounts.reduce((total, { state }) => total + state.config.funds, 0);
     if (sum === expected || accounts.some(({ state }) => inDoubt(state).length > 0))
-      return { verdict: "holds", says: `The accounts hold ${sum}.` };
+      return { verdict: "holds", message: `The accounts hold ${sum}.` };
     const violation = createViolation("total-changed", "The accounts held {expected} at first and hold {sum} now.", {
       expected,
       sum,
@@ -325,7 +326,8 @@ const metrics = {
 export const correctSystem: CorrectSystem<State, Requests, TransferReply, TwoPhaseCommitConfig> = {
   id: "two-phase-commit",
   title: "Two-phase commit",
-  says: "A transaction commits on all participants or on none. A coordinator collects votes, logs the decision, and announces it.",
+  description:
+    "A transaction commits on all participants or on none. A coordinator collects votes, logs the decision, and announces it.",
   leavesOut:
     "The protocol blocks, so progress is only required once the coordinator and all participants are back up. Locks and log truncation aren't modeled.",
   source:

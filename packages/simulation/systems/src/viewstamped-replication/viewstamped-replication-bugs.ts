@@ -54,10 +54,13 @@ const withoutDeduplication =
 export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Replies, ViewstampedConfig>[] = [
   {
     id: "no-recovery",
-    says: "A replica that has lost its state rejoins immediately, in view 0 with an empty log.",
+    description: "A replica that has lost its state rejoins immediately, in view 0 with an empty log.",
     seen: "Section 4.3 exists to prevent this: a replica that participates before recovering its state can lose operations it acknowledged.",
     overrides: () => ({ start: (state, ctx) => enterView(state, 0, [], ctx) }),
-    report: { says: "TigerBeetle, pull request 2996", url: "https://github.com/tigerbeetle/tigerbeetle/pull/2996" },
+    report: {
+      description: "TigerBeetle, pull request 2996",
+      url: "https://github.com/tigerbeetle/tigerbeetle/pull/2996",
+    },
     shows: scene(
       { nodes: 3, shown: [40, 220] },
       call(50, "c1 write n1 k0"),
@@ -67,13 +70,13 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
     card: {
       property: "linearizable",
       title: "Rejoin without recovery",
-      harm: "One server restarts, and your write is gone.",
-      says: "Server 1 restarts with an empty log and acts as the primary of view 0, as if nothing had happened.",
+      impact: "One server restarts, and your write is gone.",
+      description: "Server 1 restarts with an empty log and acts as the primary of view 0, as if nothing had happened.",
     },
   },
   {
     id: "recovering-replica-votes",
-    says: "A recovering replica participates in view changes and sends its empty log.",
+    description: "A recovering replica participates in view changes and sends its empty log.",
     seen: "A common misreading of section 4.3: until it has recovered, a replica doesn't participate in request processing or view changes.",
     overrides: ({ on }) => ({
       on: {
@@ -84,7 +87,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "no-crash-vectors",
-    says: "A replica counts messages that another replica sent before crashing and has since forgotten.",
+    description: "A replica counts messages that another replica sent before crashing and has since forgotten.",
     seen: "A bug in section 4.3 of the paper itself, found by Michael, Ports, Sharma, and Szekeres, “Recovering Shared Objects Without Stable Storage” (DISC 2017).",
     overrides: ({ on }) => ({
       on: {
@@ -114,7 +117,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "recovery-without-nonce",
-    says: "A recovering replica counts responses to an earlier recovery, whose logs may be stale.",
+    description: "A recovering replica counts responses to an earlier recovery, whose logs may be stale.",
     seen: "A common omission. The nonce in section 4.3, step 1, prevents it.",
     overrides: ({ on }) => ({
       on: {
@@ -138,7 +141,8 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "recovers-from-anybody",
-    says: "A recovering replica adopts the log of any replica that responds, instead of the log of the latest view's primary.",
+    description:
+      "A recovering replica adopts the log of any replica that responds, instead of the log of the latest view's primary.",
     seen: "A common misreading of section 4.3, step 3.",
     overrides: ({ on }) => ({
       on: {
@@ -171,7 +175,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "selects-longest-log",
-    says: "A new view starts with the longest log instead of the log from the latest normal view.",
+    description: "A new view starts with the longest log instead of the log from the latest normal view.",
     seen: "A common misreading of section 4.2, step 3, where length only breaks ties between logs from the same view.",
     overrides: ({ on }) => ({
       on: {
@@ -194,13 +198,14 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
     card: {
       property: "linearizable",
       title: "The longest log wins",
-      harm: "A partitioned server comes back, and your write is gone.",
-      says: "Server 1 is partitioned with A and B, which nobody else has. Its log is longer than the log with C, so C is discarded.",
+      impact: "A partitioned server comes back, and your write is gone.",
+      description:
+        "Server 1 is partitioned with A and B, which nobody else has. Its log is longer than the log with C, so C is discarded.",
     },
   },
   {
     id: "view-change-of-f",
-    says: "A new view starts with the logs of f replicas instead of f + 1.",
+    description: "A new view starts with the logs of f replicas instead of f + 1.",
     seen: "A common off-by-one: f replicas may not overlap with the f + 1 that committed.",
     overrides: ({ on }) => ({
       on: {
@@ -211,7 +216,8 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "commit-number-forgotten",
-    says: "A new primary uses its own commit-number, so clients wait for operations that the others have already executed.",
+    description:
+      "A new primary uses its own commit-number, so clients wait for operations that the others have already executed.",
     seen: "A common omission: section 4.2, step 3, takes the largest commit-number received, regardless of whose log is selected.",
     overrides: ({ on }) => ({
       on: {
@@ -232,7 +238,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "commits-one-too-early",
-    says: "The primary commits with f − 1 acknowledgments.",
+    description: "The primary commits with f − 1 acknowledgments.",
     seen: "A common off-by-one: f + 1 replicas hold a committed operation, and the primary is already one of them.",
     overrides: ({ on }) => ({
       on: {
@@ -254,7 +260,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "commits-with-all",
-    says: "The primary waits for every acknowledgment, so a single failed replica stalls the group.",
+    description: "The primary waits for every acknowledgment, so a single failed replica stalls the group.",
     seen: "A common bug: waiting for all replicas instead of a quorum, like a database with one synchronous standby.",
     overrides: () => ({
       on: {
@@ -270,7 +276,7 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "gaps-in-the-log",
-    says: "A backup accepts an operation even though it missed the previous one.",
+    description: "A backup accepts an operation even though it missed the previous one.",
     seen: "A common misreading of section 4.1, step 4: backups process PREPARE messages in order.",
     overrides: ({ on }) => ({
       on: {
@@ -292,7 +298,8 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "last-operation-not-missed",
-    says: "A COMMIT message carries the commit-number but not the log length. If the last operation is lost in transit, its client waits until the next one.",
+    description:
+      "A COMMIT message carries the commit-number but not the log length. If the last operation is lost in transit, its client waits until the next one.",
     seen: "A literal reading of section 4.1, step 6: “in this case commit-number = op-number”, which only holds if no message is lost.",
     overrides: ({ timers }) => ({
       timers: {
@@ -309,7 +316,8 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "view-started-twice",
-    says: "A replica accepts a duplicate of the message that started its view and reverts to that log, losing operations it has acknowledged since.",
+    description:
+      "A replica accepts a duplicate of the message that started its view and reverts to that log, losing operations it has acknowledged since.",
     seen: "A common omission: step 5 of the view change doesn't say that a replica must not start the same view twice.",
     overrides: ({ on }) => ({
       on: {
@@ -330,7 +338,8 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
   },
   {
     id: "recovers-from-an-old-view",
-    says: "A recovering replica recovers from a delayed start-view message, so it's missing operations it acknowledged since.",
+    description:
+      "A recovering replica recovers from a delayed start-view message, so it's missing operations it acknowledged since.",
     seen: "TigerBeetle, pull request 828, “don't accept old SV when .recovering_head”.",
     overrides: ({ on }) => ({
       on: {
@@ -340,7 +349,10 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
         },
       },
     }),
-    report: { says: "TigerBeetle, pull request 828", url: "https://github.com/tigerbeetle/tigerbeetle/pull/828" },
+    report: {
+      description: "TigerBeetle, pull request 828",
+      url: "https://github.com/tigerbeetle/tigerbeetle/pull/828",
+    },
     shows: scene(
       { nodes: 3, shown: [160, 510] },
       call(50, "c1 write n1 k0"),
@@ -354,13 +366,14 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
     card: {
       property: "linearizable",
       title: "Recover from a stale message",
-      harm: "A message arrives late, and your write is gone.",
-      says: "Server 3 restarts empty, and a duplicate of an old message arrives. Server 3 adopts the log in that message, but B is missing.",
+      impact: "A message arrives late, and your write is gone.",
+      description:
+        "Server 3 restarts empty, and a duplicate of an old message arrives. Server 3 adopts the log in that message, but B is missing.",
     },
   },
   {
     id: "request-taken-twice",
-    says: "The primary accepts a request that's already in its log.",
+    description: "The primary accepts a request that's already in its log.",
     seen: "The client table in section 4.1, step 2, prevents it.",
     overrides: ({ on }) => ({
       on: {
@@ -370,7 +383,10 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
         forward: withoutDeduplication(on.forward, ({ body }) => body.request),
       },
     }),
-    report: { says: "etcd’s Java client, tested by Jepsen in 2024", url: "https://jepsen.io/analyses/jetcd-0.8.2" },
+    report: {
+      description: "etcd’s Java client, tested by Jepsen in 2024",
+      url: "https://jepsen.io/analyses/jetcd-0.8.2",
+    },
     shows: scene(
       { nodes: 3, shown: [40, 210] },
       call(50, "c1 write n1 k0"),
@@ -381,8 +397,9 @@ export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Repl
     card: {
       property: "linearizable",
       title: "No deduplication",
-      harm: "An old value comes back after a newer one was committed.",
-      says: "The network delivers the request for A a second time, after B committed. The servers append A to the log again.",
+      impact: "An old value comes back after a newer one was committed.",
+      description:
+        "The network delivers the request for A a second time, after B committed. The servers append A to the log again.",
     },
   },
 ];

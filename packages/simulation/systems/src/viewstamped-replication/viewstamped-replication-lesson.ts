@@ -21,18 +21,21 @@ export const viewstampedReplicationLesson = defineLesson<State, Requests | Repli
     {
       at: 40,
       title: "A normal write",
-      says: "Server 1 is primary in view 0 and commits A once a backup has it. With two replicas in memory, one server can crash without losing data.",
+      description:
+        "Server 1 is primary in view 0 and commits A once a backup has it. With two replicas in memory, one server can crash without losing data.",
     },
     {
       at: 102,
       title: "A view change",
-      says: "The backups stop hearing from the primary and start the next view. Each view's primary is fixed in advance, so there's no election: it's server 2.",
+      description:
+        "The backups stop hearing from the primary and start the next view. Each view's primary is fixed in advance, so there's no election: it's server 2.",
     },
-    { at: 290, title: "Back to normal", says: "B commits in view 1. Two of the three servers form a quorum." },
+    { at: 290, title: "Back to normal", description: "B commits in view 1. Two of the three servers form a quorum." },
     {
       at: 392,
       title: "Recovery",
-      says: "Server 1 has no disk, so it restarts empty. It fetches the log from the others and doesn't vote until it has it. Otherwise, committed writes could be lost.",
+      description:
+        "Server 1 has no disk, so it restarts empty. It fetches the log from the others and doesn't vote until it has it. Otherwise, committed writes could be lost.",
     },
   ],
   mistakes: toLessonCards(viewstampedReplicationBugs),
@@ -52,7 +55,7 @@ export const viewstampedReplicationLesson = defineLesson<State, Requests | Repli
           tone: view + 1,
           leads: isPrimary,
           waits: status !== "normal",
-          ...(label === undefined ? {} : { says: label }),
+          ...(label === undefined ? {} : { description: label }),
           items: log.map((entry, index) => ({
             text: formatEntry(entry),
             tone: view + 1,

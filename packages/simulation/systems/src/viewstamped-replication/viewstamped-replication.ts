@@ -220,7 +220,7 @@ function findMissingCommit(
 const committedSurvives: Property<State> = {
   id: "committed-stays",
   kind: "step",
-  says: "All replicas commit the same operations in the same order, and every later view has them in its log.",
+  description: "All replicas commit the same operations in the same order, and every later view has them in its log.",
   watch() {
     const committed: CommittedOperation[] = [];
     const lastChecked = new Map<string, { readonly view: number; readonly commit: number; readonly normal: boolean }>();
@@ -268,7 +268,8 @@ function hasConverged(core: readonly Observed<State>[]): boolean {
 export const correctSystem: CorrectSystem<State, Requests, Replies, ViewstampedConfig> = {
   id: "viewstamped-replication",
   title: "Viewstamped Replication",
-  says: "A diskless replicated key-value store. A primary orders operations, a view change replaces a failed primary, and a replica that has lost its state recovers from the others.",
+  description:
+    "A diskless replicated key-value store. A primary orders operations, a view change replaces a failed primary, and a replica that has lost its state recovers from the others.",
   leavesOut:
     "Log truncation, checkpoints, and reconfiguration. If more than f replicas lose their state at once, the group tells its clients that the data is lost.",
   source: "Liskov and Cowling, Viewstamped Replication Revisited, MIT-CSAIL-TR-2012-021, 2012",

@@ -4,14 +4,14 @@ graph:
   sources: { people: { arrivals: poisson 1/s, calls: shop } }
   services: { shop: { instances: 1, concurrency: 1, steps: [{ work: 1 ms }] } }
 customers: people
-rings: 1 min
+pagedAt: 1 min
 ends: 3 min
 changes: []
 actions: { wait: { name: Hope, done: Hoped, means: It may help., takes: 1 min, does: [], because: It did not. } }
-question: { asks: Why?, answers: [{ says: Dust, right: true, reply: Right. }, { says: Rain, reply: No. }] }
+question: { text: Why?, answers: [{ text: Dust, correct: true, reply: Right. }, { text: Rain, reply: No. }] }
 story: There was dust.
 whyTonight: It collected.
-clue: { look: services, says: All fails. }
+clue: { look: services, description: All fails. }
 leavesOut: Rain.
 chapter: operate/dust
 `;

@@ -23,7 +23,7 @@ function makeEvidence(): Evidence {
   const engine = { version: "0.0.0", digest: "0123456789ab" };
   return {
     claim: claim.id,
-    says: claim.says,
+    description: claim.description,
     engine,
     date: "2026-02-03",
     sides: { claim: buildEvidence(claim), control: buildEvidence(claim.control) },
@@ -70,7 +70,11 @@ describe("a figure stored with the evidence", () => {
   });
 
   it("is still drawn when only the code or the sentence has changed", () => {
-    const stale = { ...complete, says: "An older sentence.", engine: { version: "0.0.0", digest: "ba9876543210" } };
+    const stale = {
+      ...complete,
+      description: "An older sentence.",
+      engine: { version: "0.0.0", digest: "ba9876543210" },
+    };
     expect(findStaleFigure(unrunnable, stale)).toMatchObject(stored.figure!.shown as object);
   });
 

@@ -83,7 +83,7 @@ function record(incident: Incident, { path, text }: GraphFile): IncidentRun {
 }
 
 function getTimeline({ model: { graph } }: IncidentRun): unknown {
-  return [graph.duration, new Set(graph.incidents?.map((item) => ({ ...item, says: "" })))];
+  return [graph.duration, new Set(graph.incidents?.map((item) => ({ ...item, description: "" })))];
 }
 
 /** @throws ContentError if a graph is invalid or too big, or the fix changes the timeline */

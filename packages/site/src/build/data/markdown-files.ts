@@ -44,11 +44,11 @@ const collectAttributions = (chapter: Chapter, book: SiteBook): ReadonlyMap<stri
 
 function formatChapter(chapter: Chapter, book: SiteBook): string {
   const describeClaim = (id: string) => {
-    const { says, control, leavesOut, experiment } = book.claims.get(id)!;
+    const { description, control, leavesOut, experiment } = book.claims.get(id)!;
     const edited = book.here.get(id);
     return {
-      says,
-      control: control.says,
+      description,
+      control: control.description,
       leavesOut: [leavesOut, experiment.leavesOut].filter(Boolean).join(" "),
       ...(edited?.override.action === "parameters" && { edition: describeEditionClaim(edited).join(": ") }),
     };

@@ -69,7 +69,7 @@ export function readEditionClaims(
       throw new ContentError(
         override.place,
         problem,
-        `Result: ${evidence.sides.claim.says}. Fix the claim's statement and expectation.`,
+        `Result: ${evidence.sides.claim.message}. Fix the claim's statement and expectation.`,
       );
     }
     const baseEvidence = readEvidence(evidenceDir, claim.id);

@@ -59,7 +59,7 @@ function buildPublishedText(book: SiteBook) {
   const chapters = all.map(anchorChapter);
   const revision = createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12);
   const titles = Object.fromEntries(all.map(({ id, title }) => [id, title]));
-  const statements = Object.fromEntries([...claims.values()].map(({ id, says }) => [id, says]));
+  const statements = Object.fromEntries([...claims.values()].map(({ id, description }) => [id, description]));
   const pages = all.flatMap(({ id, title, owner, review, reviewEveryDays }) => {
     const record = book.edition?.records?.get(id);
     if (record === undefined) return [];
@@ -92,7 +92,7 @@ function buildReadinessData({ parts, claims }: SiteBook) {
   return {
     list: readFileSync(join(bookDir, "readiness.yaml"), "utf8"),
     checks: collectChapterChecks(chapters),
-    claims: [...claims.values()].map(({ id, says }) => ({ id, says, chapter: chapterByClaim.get(id) })),
+    claims: [...claims.values()].map(({ id, description }) => ({ id, description, chapter: chapterByClaim.get(id) })),
   };
 }
 

@@ -6,8 +6,8 @@ import type { SiteBook } from "../data/site-book.ts";
 
 type Tool = Lookups["tools"][number];
 
-const renderToolCard = ({ url, title, says, command }: Tool): string =>
-  `<li><a href="${escapeHtml(url)}">${escapeHtml(title)}</a>${command === undefined ? "" : ` <code>${escapeHtml(command)}</code>`}<span>${escapeHtml(says)}.</span></li>`;
+const renderToolCard = ({ url, title, description, command }: Tool): string =>
+  `<li><a href="${escapeHtml(url)}">${escapeHtml(title)}</a>${command === undefined ? "" : ` <code>${escapeHtml(command)}</code>`}<span>${escapeHtml(description)}.</span></li>`;
 
 const renderToolCards = (tools: readonly Tool[]): string =>
   `<ul class="link-cards not-content">\n${tools.map(renderToolCard).join("\n")}\n</ul>`;

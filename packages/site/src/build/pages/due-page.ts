@@ -36,7 +36,7 @@ function renderUnreviewedList(book: SiteBook): string {
 const createRingRuleRenderer =
   (book: SiteBook) =>
   (ring: Ring): string => {
-    const criteriaItems = entryCriteria[ring].map((id) => `<li>${escapeHtml(criteria[id].says)}</li>`);
+    const criteriaItems = entryCriteria[ring].map((id) => `<li>${escapeHtml(criteria[id].description)}</li>`);
     const list =
       criteriaItems.length === 0
         ? "<p>Only a reason, which is recorded in the ledger.</p>"

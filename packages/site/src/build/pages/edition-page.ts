@@ -80,11 +80,11 @@ const statusLabels = {
 
 function renderClaimRow(result: EditionClaim, book: SiteBook): string {
   const url = findOverrideUrl(result.override, book);
-  const statement = escapeHtml(result.claim.says);
+  const statement = escapeHtml(result.claim.description);
   const base = result.handbook === undefined ? "not verified with this engine" : `verified (${result.handbook.date})`;
   return `<tr><td>${url === undefined ? statement : `<a href="${url}">${statement}</a>`}</td>
 <td>${escapeHtml(listChangedParameters(result).join("; "))}</td>
-<td><strong>${statusLabels[result.standing]}</strong>: ${escapeHtml(result.evidence.sides.claim.says)}</td><td>${base}</td></tr>`;
+<td><strong>${statusLabels[result.standing]}</strong>: ${escapeHtml(result.evidence.sides.claim.message)}</td><td>${base}</td></tr>`;
 }
 
 function renderClaimTable(book: SiteBook): string {

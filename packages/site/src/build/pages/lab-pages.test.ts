@@ -15,11 +15,11 @@ describe("the lab pages", () => {
     expect(html).toContain(escapeHtml(findPurpose(id).use.slice(1)));
     expect(html).toContain(escapeHtml(system.source));
     expect(html).toContain(escapeHtml(system.leavesOut));
-    for (const { id: property, says } of system.properties) {
-      expect(html).toContain(`<strong>${property}</strong>: ${escapeHtml(says)}`);
+    for (const { id: property, description } of system.properties) {
+      expect(html).toContain(`<strong>${property}</strong>: ${escapeHtml(description)}`);
     }
-    for (const { id: mutant, says, seen } of system.mutants) {
-      expect(html).toContain(`<strong>${mutant}</strong>: ${escapeHtml(says)} Background: ${escapeHtml(seen)}`);
+    for (const { id: mutant, description, seen } of system.mutants) {
+      expect(html).toContain(`<strong>${mutant}</strong>: ${escapeHtml(description)} Background: ${escapeHtml(seen)}`);
     }
   });
 

@@ -47,7 +47,7 @@ export const buildLabPages = (code: string, chapters: ChapterTitles): readonly P
 
 /** Renders a system's description, an example run, and a caught mutant. Readable without JavaScript. */
 export function buildSystemPage(system: System, code: string, chapters: ChapterTitles = new Map()): Page {
-  const { id, title, says, source, leavesOut, properties, mutants, survives } = system;
+  const { id, title, description, source, leavesOut, properties, mutants, survives } = system;
   const lesson = findLesson(id);
   const failing = lesson && findShortestFailingRun(system, lesson);
   const list = (items: readonly string[]): string =>
@@ -57,7 +57,11 @@ export function buildSystemPage(system: System, code: string, chapters: ChapterT
     [
       "properties",
       "Properties",
-      list(properties.map((property) => `<strong>${escapeHtml(property.id)}</strong>: ${escapeHtml(property.says)}`)),
+      list(
+        properties.map(
+          (property) => `<strong>${escapeHtml(property.id)}</strong>: ${escapeHtml(property.description)}`,
+        ),
+      ),
     ],
     [
       "mutants",
@@ -65,7 +69,7 @@ export function buildSystemPage(system: System, code: string, chapters: ChapterT
       list(
         mutants.map(
           (mutant) =>
-            `<strong>${escapeHtml(mutant.id)}</strong>: ${escapeHtml(mutant.says)} Background: ${escapeHtml(mutant.seen)}${renderPuzzleLink(id, mutant.id)}`,
+            `<strong>${escapeHtml(mutant.id)}</strong>: ${escapeHtml(mutant.description)} Background: ${escapeHtml(mutant.seen)}${renderPuzzleLink(id, mutant.id)}`,
         ),
       ),
     ],
@@ -83,12 +87,12 @@ export function buildSystemPage(system: System, code: string, chapters: ChapterT
   const attribution = `<p>Based on ${escapeHtml(source)}.</p>`;
   const html =
     lesson === undefined
-      ? `<p>${escapeHtml(says)}</p>\n${renderPurpose(id, chapters)}\n${attribution}\n${body}`
-      : `<p class="ls-intro">${escapeHtml(lesson.intro)}</p>\n${renderLessonSection(system, lesson)}\n${renderPurpose(id, chapters)}\n${renderWorkbenchDetails(`<p>${escapeHtml(says)}</p>\n${attribution}\n${body}`)}`;
+      ? `<p>${escapeHtml(description)}</p>\n${renderPurpose(id, chapters)}\n${attribution}\n${body}`
+      : `<p class="ls-intro">${escapeHtml(lesson.intro)}</p>\n${renderLessonSection(system, lesson)}\n${renderPurpose(id, chapters)}\n${renderWorkbenchDetails(`<p>${escapeHtml(description)}</p>\n${attribution}\n${body}`)}`;
   return {
     id: `lab/${id}`,
     title,
-    description: says,
+    description: description,
     html,
     headings: sections.map(([slug, text]) => ({ depth: 2, slug, text })),
     hasToc: false,
@@ -117,11 +121,11 @@ function renderWorkbench(system: System, code: string): string {
     id,
     title,
     sizes: { nodes, clients, operations, mutants: mutants.map((mutant) => mutant.id) },
-    mutants: mutants.map((mutant) => ({ id: mutant.id, says: mutant.says })),
+    mutants: mutants.map((mutant) => ({ id: mutant.id, description: mutant.description })),
     survives,
     commands: collectCommands(system),
     code,
-    exports: exportFormats.map(({ id: format, name, says }) => ({ id: format, name, says })),
+    exports: exportFormats.map(({ id: format, name, description }) => ({ id: format, name, description })),
   };
   const figure = drawVisualization(systemPicture(system, result), `run-${id}`);
   const caption = `<p>A run of ${result.run.history.length} operations without faults, seed ${exampleSeed}. With JavaScript, this is a workbench with faults, mutants, fuzzing, and shrinking.</p>`;
@@ -147,18 +151,19 @@ export function findShortestFailingRun(system: System, { mistakes }: Lesson): Sy
 
 /** Renders a mutant's run as static HTML: the violation, the events, why each part is needed, and the figure. */
 export function renderCounterexample(system: System, result: SystemRun): string {
-  const { plan, property, says, run } = result;
-  const { id, says: description } = system.mutants.find((mutant) => mutant.id === plan.mutant)!;
+  const { plan, property, message, run } = result;
+  const { id, description } = system.mutants.find((mutant) => mutant.id === plan.mutant)!;
   const timeline = tellStory(system, result);
   const faults = plan.faults.filter(({ at }) => at < run.endedAt);
   const faultList = `Faults: ${faults.map((fault) => describeFault(fault)).join("; ")}.`;
   const cause = faults.length > 0 ? ` ${faultList}` : timeline.needed.length === 0 ? " No fault is needed." : "";
   const lines = timeline.lines.map(
-    ({ time, where, says: event }) => `<li>${escapeHtml(`${(time / 1_000).toFixed(1)} ms, ${where} ${event}`)}</li>`,
+    ({ time, where, description: event }) =>
+      `<li>${escapeHtml(`${(time / 1_000).toFixed(1)} ms, ${where} ${event}`)}</li>`,
   );
   const parts = [
     `<p>The mutant <strong>${escapeHtml(id)}</strong>: ${escapeHtml(description + cause)}</p>`,
-    `<p><strong>violated</strong>: ${escapeHtml(property)}. ${escapeHtml(says)}</p>`,
+    `<p><strong>violated</strong>: ${escapeHtml(property)}. ${escapeHtml(message)}</p>`,
     `<ol>\n${lines.join("\n")}\n</ol>`,
     timeline.needed.length === 0
       ? ""

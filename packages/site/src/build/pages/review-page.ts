@@ -14,12 +14,12 @@ const answers = [
 
 const renderText = (plain: string): string => escapeHtml(typeset(plain));
 
-function renderItem({ says, reason }: ReviewItem, index: number): string {
+function renderItem({ description, reason }: ReviewItem, index: number): string {
   const name = `line-${index + 1}`;
   const choices = answers
     .map(([value, label]) => `<label><input type="radio" name="${name}" value="${value}">${label}</label>`)
     .join("");
-  return `<fieldset class="review-line"><legend>${renderText(says)}</legend>
+  return `<fieldset class="review-line"><legend>${renderText(description)}</legend>
 <p class="review-reason">${renderText(reason)}</p>
 <div class="review-answer">${choices}</div>
 <label class="review-note"><span>Evidence, owner, or reason</span><input type="text" name="${name}-note"></label>

@@ -12,9 +12,9 @@ type Tool = Lookups["tools"][number];
 const renderLink = ({ url, title }: Tool | ManualLink): string =>
   `<a href="${escapeHtml(url)}">${escapeHtml(title)}</a>`;
 
-const renderFeaturedTool = ({ url, title, says, command = title, outputLines }: Tool): string =>
+const renderFeaturedTool = ({ url, title, description, command = title, outputLines }: Tool): string =>
   `<section class="featured-tool"><div><h2>${escapeHtml(title)}</h2>
-<p>${escapeHtml(says)}.</p>
+<p>${escapeHtml(description)}.</p>
 <p><a href="${escapeHtml(url)}">Get started with <code>${escapeHtml(command)}</code></a></p></div>
 ${renderToolOutput(url, command, outputLines)}</section>`;
 
@@ -23,7 +23,7 @@ function renderRow(tool: Tool): string {
     tool.command === undefined
       ? `<th scope="row" colspan="2">${renderLink(tool)}</th>`
       : `<th scope="row">${renderLink(tool)}</th><td><code>${escapeHtml(tool.command)}</code></td>`;
-  return `<tr>${name}<td>${escapeHtml(tool.says)}.</td></tr>`;
+  return `<tr>${name}<td>${escapeHtml(tool.description)}.</td></tr>`;
 }
 
 const renderRowGroup = (id: string, title: string, tools: readonly Tool[]): string =>

@@ -34,7 +34,7 @@ describe("a chapter with a history", () => {
 
   it("is followed across renames, newest first", () => {
     const versions = readChapterHistory(dir, "queues.md", `${opening}\n\nBusy is very slow.\n`);
-    expect(versions.map(({ date, says }) => [date, says])).toEqual([
+    expect(versions.map(({ date, subject }) => [date, subject])).toEqual([
       ["2026-11-01", "docs: <say> more"],
       ["2026-11-01", "docs: begin"],
     ]);

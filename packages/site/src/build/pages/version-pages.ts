@@ -58,7 +58,7 @@ function renderComparison({ after, before, rows }: Comparison, index: number): s
   const changed = rows.filter(({ kind }) => kind !== "same").length;
   const commits = `${before.commit ?? ""} → ${after.commit ?? "not committed"}`;
   return `<h2 id="version-${index + 1}">${getName(before)} → ${getName(after)}</h2>
-<p>${escapeHtml(after.says.replace(/^[a-z]+(?:\([^)]*\))?!?: (.)/, (_, first: string) => first.toUpperCase()))} <span class="versions-gap">${commits}; ${changed} of ${rows.length} blocks.</span></p>
+<p>${escapeHtml(after.subject.replace(/^[a-z]+(?:\([^)]*\))?!?: (.)/, (_, first: string) => first.toUpperCase()))} <span class="versions-gap">${commits}; ${changed} of ${rows.length} blocks.</span></p>
 <details${index === 0 ? " open" : ""}><summary>Before and after</summary>
 ${renderRows(rows)}
 </details>`;

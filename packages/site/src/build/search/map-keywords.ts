@@ -24,13 +24,13 @@ export function buildMapSearchEntries(): readonly KeywordResult[] {
     typed: typed.map((word) => word.toLowerCase()),
     title: `${mapTitle}: ${name}`,
     url: `${mapUrl}#${id}`,
-    says: summary,
+    description: summary,
   });
   const pathEntries = edges
     .filter(({ aliases }) => aliases.length > 0)
     .map((path) => createResult(path.aliases, path.anomaly, getEdgeId(path), path.example));
   const modelEntries = (Object.keys(models) as ModelId[]).map((id) =>
-    createResult([models[id].name, `${models[id].name} consistency`], models[id].name, id, models[id].says),
+    createResult([models[id].name, `${models[id].name} consistency`], models[id].name, id, models[id].description),
   );
   const productEntries = [...new Set(products.map(({ product }) => product))].map((name) => {
     const settings = products.filter(({ product }) => product === name);

@@ -19,7 +19,7 @@ it("lists the handbook's sections first, unless the query names a topic or a pag
   const search = await createSiteSearch({
     handbook: [{ id: "a/b#c", title: "Consensus", heading: "Elections", text: "Raft has one leader." }],
     others,
-    keywords: [{ typed: ["leader"], title: "Leader", url: "/glossary/#leader", says: "" }],
+    keywords: [{ typed: ["leader"], title: "Leader", url: "/glossary/#leader", description: "" }],
   });
   expect(search("who is the leader").results.map(({ url }) => url)).toEqual([
     "/a/b/#c",
@@ -46,7 +46,7 @@ it("puts a pasted error's answer ahead of a topic, and links to the answer's pag
   const search = await createSiteSearch({
     handbook: [answer],
     others,
-    keywords: [{ typed: ["no leader"], title: "Raft", url: "/a/b/", says: "" }],
+    keywords: [{ typed: ["no leader"], title: "Raft", url: "/a/b/", description: "" }],
     answerUrls: { "a/b#c": "/answers/c/" },
   });
   expect(search("no leader").results.slice(0, 2)).toMatchObject([
@@ -59,7 +59,7 @@ it("puts a company's page ahead of a topic, with the company's name", async () =
   const search = await createSiteSearch({
     handbook: [answer, { id: "pages/raft", title: "Raft", heading: "Raft", text: "Ask us.", company: "Acme" }],
     others,
-    keywords: [{ typed: ["raft"], title: "Raft", url: "/a/b/", says: "" }],
+    keywords: [{ typed: ["raft"], title: "Raft", url: "/a/b/", description: "" }],
   });
   expect(search("raft").results.slice(0, 2)).toMatchObject([
     { url: "/pages/raft/", company: "Acme", group: "company" },
@@ -84,7 +84,7 @@ it("shows an override with the sections and topics of its chapter only", async (
       { id: "a/bc#d", title: "Paxos", heading: "Votes", text: "A quorum." },
     ],
     others,
-    keywords: [{ typed: ["quorum"], title: "Raft", url: "/a/b/", says: "" }],
+    keywords: [{ typed: ["quorum"], title: "Raft", url: "/a/b/", description: "" }],
     answerUrls: { "a/b#c": "/answers/c/" },
   });
   const overrides = [{ title: "What now?", url: "/answers/c/", company: "Acme" }];
@@ -116,7 +116,7 @@ it("keeps a named topic ahead of a company's weak match", async () => {
   const search = await createSiteSearch({
     handbook: [{ id: "pages/lunch", title: "Lunch", heading: "Lunch", text: "Split the bill.", company: "Acme" }],
     others: [],
-    keywords: [{ typed: ["split brain"], title: "Fencing", url: "/a/b/", says: "" }],
+    keywords: [{ typed: ["split brain"], title: "Fencing", url: "/a/b/", description: "" }],
   });
   expect(search("split brain").results.map(({ url }) => url)).toEqual(["/a/b/", "/pages/lunch/"]);
 });
@@ -141,7 +141,7 @@ it("offers triage with an emergency, unless it's a result or an edition hides it
       { id: "a/b#sizing", title: "B", heading: "Sizing", text: "Buy headroom." },
     ] as const,
     others,
-    keywords: [{ typed: ["enospc"], title: "Full", url: "/answers/disk/#cleanup", says: "" }],
+    keywords: [{ typed: ["enospc"], title: "Full", url: "/answers/disk/#cleanup", description: "" }],
     answerUrls: { "a/b#paged": "/answers/paged/", "a/b#disk": "/answers/disk/" },
   };
   const search = await createSiteSearch({ ...index, triageUrl: "/answers/paged/" });
@@ -166,7 +166,7 @@ it("shows who an emergency is for, and none of its instructions", async () => {
       { id: "a/c#sizing", title: "C", heading: "Sizing", ...advice },
     ],
     others: [],
-    keywords: [{ typed: ["volume"], title: "Cleanup", url: "/answers/disk/#cleanup", says: "Delete the logs." }],
+    keywords: [{ typed: ["volume"], title: "Cleanup", url: "/answers/disk/#cleanup", description: "Delete the logs." }],
     answerUrls: { "a/b#disk": "/answers/disk/", "a/b#slots": "/answers/disk/#slots", "a/b#ours": "/answers/ours/" },
     emergencyPreviews: {
       "/answers/disk/": { title: "Full", audience: "Use this when it's full." },

@@ -12,55 +12,56 @@ const overviews: readonly KeywordResult[] = [
     typed: ["answers", "faq", "troubleshooting", "emergency", "emergencies"],
     title: "Answers",
     url: "/answers/",
-    says: answersSummary,
+    description: answersSummary,
   },
   {
     typed: ["alert", "alerts", "alerting", "monitoring", "what to monitor"],
     title: "What should you alert on?",
     url: "/alerts/",
-    says: "Every alert in the handbook, ready to copy into Prometheus.",
+    description: "Every alert in the handbook, ready to copy into Prometheus.",
   },
   {
     typed: ["checklist", "checklists", "weekly review", "monthly review"],
     title: "Manager’s checklist",
     url: "/summary/#checklist",
-    says: "What to check, chapter by chapter, and what counts as evidence.",
+    description: "What to check, chapter by chapter, and what counts as evidence.",
   },
   {
     typed: ["readiness review", "production readiness review", "prr", "launch checklist", "go-live checklist"],
     title: "Production readiness review",
     url: "/readiness-review/",
-    says: "A printable checklist to go through with your team before launch.",
+    description: "A printable checklist to go through with your team before launch.",
   },
   {
     typed: ["inventory", "stock", "licenses", "licences", "seats"],
     title: "Is eventual consistency good enough for this data?",
     url: "/answers/is-eventual-consistency-good-enough-for-this-data/",
-    says: "The guarantees that keep inventory, licenses, and seats from being oversold, and what other data needs.",
+    description:
+      "The guarantees that keep inventory, licenses, and seats from being oversold, and what other data needs.",
   },
   {
     typed: ["executive summary", "board", "cost of an outage", "outage cost", "cost of downtime"],
     title: "Executive summary",
     url: "/summary/",
-    says: "One page of questions to ask your teams, and the price of each decision.",
+    description: "One page of questions to ask your teams, and the price of each decision.",
   },
   {
     typed: ["model my system", "simulate my system", "simulate my services", "my architecture", "service graph"],
     title: "Simulate your services",
     url: "/docs/reference/service-graph/",
-    says: "Describe your services in a YAML file, then add load and faults with fieldbook simulate.",
+    description: "Describe your services in a YAML file, then add load and faults with fieldbook simulate.",
   },
   {
     typed: ["test my program", "test my code", "test my own program", "maelstrom"],
     title: "Test your own program",
     url: "/docs/guides/test/",
-    says: "Run your nodes, in any language, under crashes and partitions with fieldbook test.",
+    description: "Run your nodes, in any language, under crashes and partitions with fieldbook test.",
   },
   {
     typed: ["share a run", "link to a run", "share a link"],
     title: "How to read a figure",
     url: "/about/#how-to-read-a-claim",
-    says: "Choose Copy link below a figure to show others exactly what you saw.",
+    description: "Choose Copy link below a figure to show others exactly what you saw.",
   },
 ];
 
@@ -85,13 +86,13 @@ export function buildSearchEntries(book: SiteBook): readonly KeywordResult[] {
     typed: [term.toLowerCase()],
     title: term,
     url: `/glossary/#${key}`,
-    says: definition,
+    description: definition,
   }));
   const indexEntries = book.lookups.synonyms.flatMap(({ typed, chapter: id }) => {
     const chapter = existing.get(id);
     if (chapter === undefined) return [];
     const keywords = typed.map((word) => word.toLowerCase());
-    return [{ typed: keywords, title: getChapterSubject(chapter), url: chapterUrl(id), says: chapter.summary }];
+    return [{ typed: keywords, title: getChapterSubject(chapter), url: chapterUrl(id), description: chapter.summary }];
   });
   return [...indexEntries, ...termEntries, ...overviews, ...buildMapSearchEntries()];
 }

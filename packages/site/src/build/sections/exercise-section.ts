@@ -36,7 +36,7 @@ export function renderExercise(exercise: AnyExercise, all: readonly AnyExercise[
     ...(next && { next: { title: next.title, url: next.url } }),
   };
   const apiEntries = uses.map(
-    ({ name, says }) => `<dt><code>${escapeHtml(name)}</code></dt><dd>${withCode(says)}</dd>`,
+    ({ name, description }) => `<dt><code>${escapeHtml(name)}</code></dt><dd>${withCode(description)}</dd>`,
   );
   return `<fieldbook-exercise class="not-content" id="${id}" data-exercise="${escapeHtml(JSON.stringify(data))}">
 <p class="ex-header">Exercise ${position + 1} of ${all.length}, about ${minutes} minutes, best with a keyboard <span class="ex-done" hidden>Solved</span></p>

@@ -31,7 +31,7 @@ const pack = (text: string): string => deflateRawSync(text).toString("base64url"
 function describeShading({ faults: [fault], run, model }: IncidentRun): string {
   if (fault !== undefined) return `${fault.label}, for ${timeline.faultEnd - timeline.faultStart} s at steady load`;
   const incidents = (model.graph.incidents ?? []).map(
-    ({ says, kind, at }, index) => `incident ${index + 1} (${says ?? kind}) at ${formatTime(at)}`,
+    ({ description, kind, at }, index) => `incident ${index + 1} (${description ?? kind}) at ${formatTime(at)}`,
   );
   return `${incidents.join(", ")}, in a run of ${formatTime(run.duration)}`;
 }

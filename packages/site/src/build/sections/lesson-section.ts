@@ -20,7 +20,7 @@ interface PlayedBug {
 /** Renders a system's lesson and its bugs. Readable without JavaScript. */
 export function renderLessonSection(system: System, lesson: Lesson): string {
   const { record } = playScene(system, lesson, lesson.scene);
-  const steps = lesson.steps.map(({ at, title, says }) => ({ at: at / 1_000, title, says }));
+  const steps = lesson.steps.map(({ at, title, description }) => ({ at: at / 1_000, title, description }));
   const bugs = lesson.mistakes.map((bug) => ({
     bug,
     played: playScene(system, lesson, bug.scene, bug),
@@ -34,7 +34,7 @@ export function renderLessonSection(system: System, lesson: Lesson): string {
 
 const toScene = ({ bug, played: { record } }: PlayedBug): NarratedScene => ({
   record,
-  steps: [{ at: record.from, title: bug.title, says: bug.says }],
+  steps: [{ at: record.from, title: bug.title, description: bug.description }],
 });
 
 /** Renders the player: steps, cluster, buttons, slider, and lanes. The buttons and slider need JavaScript. */
@@ -57,13 +57,13 @@ ${parts}
 
 function renderBugs(system: System, bugs: readonly PlayedBug[]): string {
   if (bugs.length === 0) return "";
-  const cards = bugs.map(({ bug: { mutant, title, harm, says, seen }, played: { told: effects } }) => {
+  const cards = bugs.map(({ bug: { mutant, title, impact, description, seen }, played: { told: effects } }) => {
     const chips = effects.map((effect) => `<span>${escapeHtml(effect)}</span>`).join(" ");
     const source =
       seen === undefined
         ? ""
-        : `<p class="ls-source">Seen in <a href="${escapeHtml(seen.url)}">${escapeHtml(seen.says)}</a></p>`;
-    return `<li><h3>${escapeHtml(title)}</h3><p class="ls-effects">${chips}</p><p>${escapeHtml(harm)}</p><p class="ls-explanation">${escapeHtml(says)}</p>${source}${renderPuzzleLink(system.id, mutant)}
+        : `<p class="ls-source">Seen in <a href="${escapeHtml(seen.url)}">${escapeHtml(seen.description)}</a></p>`;
+    return `<li><h3>${escapeHtml(title)}</h3><p class="ls-effects">${chips}</p><p>${escapeHtml(impact)}</p><p class="ls-explanation">${escapeHtml(description)}</p>${source}${renderPuzzleLink(system.id, mutant)}
 <button type="button" data-mutant="${escapeHtml(mutant)}" aria-label="Break it: ${escapeHtml(title)}">Break it</button></li>`;
   });
   const remaining = system.mutants.length - bugs.length;

@@ -39,7 +39,7 @@ export function drawCurve(chart: CurveChart, id: string, size: FigureSize): stri
       id,
       className: "figure-curve",
       title: chart.title,
-      description: chart.says,
+      description: chart.description,
     },
     [
       drawAxes(chart, layout, end, scales),

@@ -4,7 +4,7 @@ import { staleRead } from "./small-figures.fixture.ts";
 import { describeEvents } from "./describe-events.ts";
 
 it("describes every event in time order, without revealing results early", () => {
-  expect(describeEvents(staleRead).map(({ time, says }) => `${time / 1_000}: ${says}`)).toEqual([
+  expect(describeEvents(staleRead).map(({ time, description }) => `${time / 1_000}: ${description}`)).toEqual([
     "10: client 1 calls write 2",
     "12: write 2 from client 1 arrives at n1",
     "12: n1 sends store 2 to n2",

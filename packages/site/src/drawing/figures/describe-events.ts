@@ -3,7 +3,7 @@ import type { DiagramMessage, DiagramOperation, SpaceTimeDiagram } from "@fieldb
 export interface DescribedEvent {
   readonly time: number;
   /** "store 7 from n1 arrives at n2" */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Describes every event in a space-time diagram, in time order. */
@@ -13,12 +13,12 @@ export function describeEvents(diagram: SpaceTimeDiagram): readonly DescribedEve
     ...diagram.operations.flatMap((operation) => describeOperation(operation, getName(operation.lane))),
     ...diagram.messages.flatMap((message) => describeMessage(message, diagram)),
     ...diagram.crashes.flatMap(({ lane, from, to }) => [
-      { time: from, says: `${getName(lane)} goes down` },
-      { time: to, says: `${getName(lane)} is back` },
+      { time: from, description: `${getName(lane)} goes down` },
+      { time: to, description: `${getName(lane)} is back` },
     ]),
     ...diagram.partitions.flatMap(({ label, from, to }) => [
-      { time: from, says: `partition starts (${label})` },
-      { time: to, says: `partition ends (${label})` },
+      { time: from, description: `partition starts (${label})` },
+      { time: to, description: `partition ends (${label})` },
     ]),
   ];
   return events.filter(({ time }) => time <= diagram.duration).toSorted((a, b) => a.time - b.time);
@@ -30,11 +30,11 @@ function describeOperation(
 ): DescribedEvent[] {
   // The result isn't known yet at the time of the call.
   const request = label.replace(/ (→ .*|failed)$/, "");
-  const callEvent = { time: calledAt, says: `${client} calls ${request}` };
+  const callEvent = { time: calledAt, description: `${client} calls ${request}` };
   if (returnedAt === undefined) return [callEvent];
   return [
     callEvent,
-    { time: returnedAt, says: outcome === "fail" ? `${client}: ${label}` : `${client}: ${label} returns` },
+    { time: returnedAt, description: outcome === "fail" ? `${client}: ${label}` : `${client}: ${label} returns` },
   ];
 }
 
@@ -46,11 +46,13 @@ function describeMessage(message: DiagramMessage, { lanes }: SpaceTimeDiagram): 
   const name = duplicate ? `a duplicate of ${message.label}` : message.label;
   const endEvents = {
     "in-flight": [],
-    lost: [{ time: endedAt, says: `${name} from ${from.label} to ${to.label} is lost (${reason ?? "unknown"})` }],
+    lost: [
+      { time: endedAt, description: `${name} from ${from.label} to ${to.label} is lost (${reason ?? "unknown"})` },
+    ],
     delivered:
-      to.role === "client" ? [] : [{ time: endedAt, says: `${name} from ${from.label} arrives at ${to.label}` }],
+      to.role === "client" ? [] : [{ time: endedAt, description: `${name} from ${from.label} arrives at ${to.label}` }],
   };
   const sendEvents =
-    from.role === "client" ? [] : [{ time: sentAt, says: `${from.label} sends ${name} to ${to.label}` }];
+    from.role === "client" ? [] : [{ time: sentAt, description: `${from.label} sends ${name} to ${to.label}` }];
   return [...sendEvents, ...endEvents[fate]];
 }

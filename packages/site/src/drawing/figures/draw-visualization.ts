@@ -62,8 +62,8 @@ export function drawSizes(visualization: SingleVisualization, id: string, extent
 function drawDescription(visualization: Visualization): string {
   const description =
     visualization.kind === "service"
-      ? `${visualization.says} ${visualization.graph.says} ${visualization.latency.says}`
-      : visualization.says;
+      ? `${visualization.description} ${visualization.graph.description} ${visualization.latency.description}`
+      : visualization.description;
   const paragraph = textElement("p", { class: "figure-description" }, description);
   if (visualization.kind !== "space-time") return paragraph;
   const contradiction = describeContradiction(visualization);

@@ -57,7 +57,7 @@ export function drawHeatMap(chart: HeatMapChart, id: string, size: FigureSize): 
       id,
       className: "figure-heat-map",
       title: chart.title,
-      description: chart.says,
+      description: chart.description,
     },
     [
       textElement("text", { class: "ts-title", x: layout.left, y: top - 16 }, `${chart.title} (ms)`),

@@ -53,7 +53,7 @@ export function drawOutages(chart: OutageChart, id: string, size: FigureSize): s
       id,
       className: "figure-outages",
       title: "Outages during the run",
-      description: chart.says,
+      description: chart.description,
     },
     columnHeader + rows.join("") + ticks.join("") + axis,
   );

@@ -131,7 +131,7 @@ export class Scrubber {
   }
 
   #describeEvents(time: number): string {
-    const current = this.#events.filter((event) => event.time === time).map(({ says }) => says);
+    const current = this.#events.filter((event) => event.time === time).map(({ description }) => description);
     const more = current.length - maxListedEvents;
     return [...current.slice(0, maxListedEvents), ...(more > 0 ? [`${more} more`] : [])].join("; ");
   }

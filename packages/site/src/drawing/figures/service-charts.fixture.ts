@@ -37,7 +37,7 @@ export const shop: ServiceGraphDiagram = {
     { from: "cart", to: "store", label: "38/s", soft: false },
     { from: "api", to: "store", label: "3/s", soft: false },
   ],
-  says: "Browsers call api, which calls cart, ads, and store; ads is failing.",
+  description: "Browsers call api, which calls cart, ads, and store; ads is failing.",
 };
 
 export const spread: HeatMapChart = {
@@ -58,7 +58,7 @@ export const spread: HeatMapChart = {
     { label: "p99", values: [20, 15, 140, 400, 50, null] },
   ],
   spans: [{ from: 2, to: 4, label: "the store is slow" }],
-  says: "While the store is slow, api's p99 latency rises from 20 ms to 400 ms.",
+  description: "While the store is slow, api's p99 latency rises from 20 ms to 400 ms.",
 };
 
 export const knee: CurveChart = {
@@ -83,5 +83,5 @@ export const knee: CurveChart = {
     },
   ],
   here: 80,
-  says: "Wait time grows from 4 to 19 service times between 80% and 95% utilization.",
+  description: "Wait time grows from 4 to 19 service times between 80% and 95% utilization.",
 };

@@ -60,7 +60,7 @@ export function drawServiceGraph(diagram: ServiceGraphDiagram, id: string, size:
       className: "figure-service-graph",
       ...(width > layout.width && { style: `min-width: ${formatCoord(width)}px` }),
       title: "Service graph",
-      description: diagram.says,
+      description: diagram.description,
     },
     arrows.join("") + boxes.join(""),
   );

@@ -47,7 +47,7 @@ export const staleRead: SpaceTimeDiagram = {
   clocks: [{ lane: 3, text: "42 ms ahead, 120 ppm fast" }],
   focus: { from: 8_000, to: 32_000 },
   contradiction: "The read of 1 by client 2 began after the write of 2 by client 1 had ended.",
-  says: "2 clients, 2 nodes: a read returned 1 after 2 had been written.",
+  description: "2 clients, 2 nodes: a read returned 1 after 2 had been written.",
 };
 
 export const dip: TimeSeriesChart = {
@@ -70,7 +70,7 @@ export const dip: TimeSeriesChart = {
     },
   ],
   spans: [{ from: 15, to: 25, label: "capacity 40 of 100 requests/s" }],
-  says: "Goodput does not come back after the dip.",
+  description: "Goodput does not come back after the dip.",
 };
 
 export const month: OutageChart = {
@@ -83,5 +83,5 @@ export const month: OutageChart = {
     { label: "dependency 3", role: "soft", down: [{ from: 719.9, to: 720 }], up: "99.99 %" },
     { label: "the service", role: "service", down: [{ from: 100, to: 110 }], up: "98.61 %" },
   ],
-  says: "The service is up 98.61 % of the time.",
+  description: "The service is up 98.61 % of the time.",
 };

@@ -22,7 +22,7 @@ const fault = (from: number, to: number, lanes: readonly number[] = []): Diagram
   instant: false,
   lanes,
   label: "loss",
-  says: "loss on all links",
+  description: "loss on all links",
 });
 const withFaults = (...faults: readonly DiagramFault[]): SpaceTimeDiagram => ({ ...diagram, faults });
 const listEdgeSlots = (...faults: readonly DiagramFault[]): readonly number[] =>

@@ -106,7 +106,7 @@ function positionMarks({ marks, lanes, edge }: SpaceTimeView): readonly (readonl
 }
 
 function drawBar({ fault, top, bottom }: FaultMark, x: number): string {
-  const { index, family, says } = fault;
+  const { index, family, description } = fault;
   const corners = family === "clock" ? { rx: markWidth / 2 } : {};
   const bar = element("rect", {
     class: `st-fault ${family}`,
@@ -116,14 +116,14 @@ function drawBar({ fault, top, bottom }: FaultMark, x: number): string {
     height: bottom - top,
     ...corners,
   });
-  const tooltip = element("title", {}, escapeText(`${family}: ${says}`));
+  const tooltip = element("title", {}, escapeText(`${family}: ${description}`));
   return element("g", { "data-fault": String(index) }, tooltip + bar);
 }
 
 /** Describes the faults in a collapsed list. */
 export function describeFaults({ faults = [] }: SpaceTimeDiagram): string {
   if (faults.length === 0) return "";
-  const items = faults.map(({ family, says }) => textElement("li", {}, `${family}: ${says}`)).join("");
+  const items = faults.map(({ family, description }) => textElement("li", {}, `${family}: ${description}`)).join("");
   const heading = textElement("summary", {}, `Faults in this run (${faults.length})`);
   return element("details", { class: "figure-faults" }, heading + element("ul", {}, items));
 }

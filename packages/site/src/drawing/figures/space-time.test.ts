@@ -112,7 +112,7 @@ describe("a space-time diagram", () => {
   it("has a text alternative for screen readers", () => {
     const svg = drawFull(staleRead);
     expect(svg).toMatch(/^<svg [^>]*role="img" aria-labelledby="figure-title figure-description"/);
-    expect(svg).toContain(`<desc id="figure-description">${staleRead.says}</desc>`);
+    expect(svg).toContain(`<desc id="figure-description">${staleRead.description}</desc>`);
   });
 
   it("escapes names and labels", () => {
@@ -123,7 +123,7 @@ describe("a space-time diagram", () => {
       messages: staleRead.messages.map((message) => ({ ...message, label: malicious })),
       operations: staleRead.operations.map((operation) => ({ ...operation, label: malicious })),
       states: staleRead.states.map((state) => ({ ...state, text: malicious })),
-      says: malicious,
+      description: malicious,
     });
     expect(svg).not.toContain("<script");
     expect(svg).toContain("&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;");

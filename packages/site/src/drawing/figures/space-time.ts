@@ -65,7 +65,7 @@ export function drawSpaceTime(diagram: SpaceTimeDiagram, id: string, extent: Ext
       ...(size === "narrow" ? { style: buildNarrowStyle(view.width) } : buildWideStyle(view.width)),
       className: "figure-space-time",
       title: `Space-time diagram ${subject}`,
-      description: diagram.says,
+      description: diagram.description,
     },
     layers.join(""),
   );

@@ -70,7 +70,7 @@ export function drawTimeSeries(chart: TimeSeriesChart, id: string, size: FigureS
       id,
       className: "figure-time-series",
       title: "Time series of the run",
-      description: chart.says,
+      description: chart.description,
     },
     content.join(""),
   );

@@ -18,9 +18,17 @@ export function renderChart(id: string, data: ClaimData, rows: Pair<Row>, drawin
   const { view, figure, minAxisMax } = data;
   if (view.form !== "chart" || drawing === undefined || !isChart(drawing)) return "";
   const controlAt = figure?.kind === "sweep" ? rows[1].values[figure.parameter] : undefined;
-  const says = joinPieces(fillTitle(data, rows));
+  const description = joinPieces(fillTitle(data, rows));
   const sizes = Object.entries(chartWidths).map(([size, width]) => {
-    const canvas = { width, id: `${id}-${size}`, says, tones: view.tones, axisTitle: view.axis, minAxisMax, controlAt };
+    const canvas = {
+      width,
+      id: `${id}-${size}`,
+      description,
+      tones: view.tones,
+      axisTitle: view.axis,
+      minAxisMax,
+      controlAt,
+    };
     return element("div", { class: `figure-${size}` }, drawClaim(drawing, canvas));
   });
   return sizes.join("");

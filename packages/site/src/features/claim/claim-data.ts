@@ -18,7 +18,7 @@ import type { Pair, SideResult } from "./measure-sides.ts";
 
 /** A claim's subject: either a property, or a metric and its expected value. */
 export type Subject =
-  | { readonly kind: "property"; readonly name: string; readonly says: string }
+  | { readonly kind: "property"; readonly name: string; readonly description: string }
   | {
       readonly kind: "metric";
       readonly name: string;
@@ -100,7 +100,11 @@ const chooseSideToShow = ({ sides: { claim, control } }: Evidence): Evidence["si
 
 function getSubject({ experiment }: Claim, expect: Expectation): Subject {
   if ("property" in expect) {
-    return { kind: "property", name: expect.property, says: experiment.properties[expect.property]!.says };
+    return {
+      kind: "property",
+      name: expect.property,
+      description: experiment.properties[expect.property]!.description,
+    };
   }
   const { metric, value, formula } = expect;
   return { kind: "metric", name: metric, spec: experiment.metrics[metric]!, value, formula };

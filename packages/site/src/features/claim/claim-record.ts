@@ -16,7 +16,7 @@ function describeCheck(data: ClaimData, evidence: Evidence, isConfirmed: boolean
     return `${joinPieces(fillFromRow(row.label, data, row))}: ${formatResult(side)}.`;
   });
   return [
-    ...(subject.kind === "property" ? [uiText.figure.testedRule(subject.says)] : []),
+    ...(subject.kind === "property" ? [uiText.figure.testedRule(subject.description)] : []),
     ...outcomes,
     isConfirmed ? uiText.figure.asPredicted : uiText.figure.notAsPredicted,
   ].join(" ");
@@ -34,8 +34,8 @@ export function renderAssumptions(
   const { control, leavesOut, breaksWhen, experiment } = claim;
   const seed = uiText.figureSeed(String(data.seed));
   const entries = [
-    renderEntry(`${uiText.claim}:`, claim.says),
-    renderEntry(uiText.control, control.says),
+    renderEntry(`${uiText.claim}:`, claim.description),
+    renderEntry(uiText.control, control.description),
     evidence === undefined ? "" : renderEntry(uiText.checked, `${describeCheck(data, evidence, isConfirmed)} ${seed}`),
     renderEntry(uiText.theModel, experiment.summary),
     renderEntry(uiText.leavesOut, [leavesOut, experiment.leavesOut].filter(Boolean).join(" ")),

@@ -23,7 +23,7 @@ function chooseParts({ figure, expect, experiment }: Claim): readonly ClaimPart[
     words: `${experiment.metrics[name]!.label}: {}`,
   }));
   if ("metric" in expect) return metrics.slice(0, maxDefaultParts);
-  const words = uiText.runsViolate(experiment.properties[expect.property]!.says);
+  const words = uiText.runsViolate(experiment.properties[expect.property]!.description);
   const violations: ClaimPart = {
     of: "violations",
     tone: "bad",
@@ -63,7 +63,7 @@ export function completeView(claim: Claim, view: ClaimView = {}): FullView {
   const form = view.form ?? (claim.scene === undefined ? chooseForm(claim) : "scene");
   return {
     form,
-    title: view.title ?? claim.says.replaceAll(/[{}]/g, ""),
+    title: view.title ?? claim.description.replaceAll(/[{}]/g, ""),
     axis: view.axis ?? (claim.figure?.kind === "time" ? claim.figure.panel : ""),
     pass: view.pass,
     parts: view.parts ?? chooseParts(claim),

@@ -53,7 +53,7 @@ export function describeEditionClaim(result: EditionClaimData): readonly [verdic
       ? "With the handbook’s own numbers, it isn't verified with this engine."
       : `With the handbook’s own numbers, it's verified (${handbook.date}).`;
   const details = [
-    `${evidence.sides.claim.says}.`,
+    `${evidence.sides.claim.message}.`,
     ...(numbers === "" ? [] : [`Our numbers: ${numbers}.`]),
     override.why,
     base,

@@ -21,4 +21,4 @@ export function formatBasis(results: Pair<SideResult> | undefined): string {
 
 /** Formats a result such as "violated in all 200 runs (98.2% to 100%)", omitting the interval if there isn't one. */
 export const formatResult = (side: SideEvidence): string =>
-  isDeterministic(side) ? side.says.replaceAll(/ \([^()]*(?:%|runs)\)/g, "") : side.says;
+  isDeterministic(side) ? side.message.replaceAll(/ \([^()]*(?:%|runs)\)/g, "") : side.message;

@@ -24,5 +24,5 @@ it.each([
   ["violated", "Failed check: At most 1% time out."],
   ["unknown", "Undecided check: At most 1% time out."],
 ] as const)("says whether a check passed: %s", (verdict, text) => {
-  expect(describeChecks({ verdicts: { fast: { verdict, says: "At most 1% time out." } } })).toEqual([text]);
+  expect(describeChecks({ verdicts: { fast: { verdict, message: "At most 1% time out." } } })).toEqual([text]);
 });

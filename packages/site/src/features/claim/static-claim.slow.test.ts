@@ -26,7 +26,7 @@ function buildEvidence(claim: Claim, seeds = 40): Evidence {
   const engine = { version: "9.8.7", digest: "0123456789ab" };
   return {
     claim: claim.id,
-    says: claim.says,
+    description: claim.description,
     engine,
     date: "2026-02-03",
     sides: { claim: buildSideEvidence(claim), control: buildSideEvidence(claim.control) },
@@ -41,9 +41,9 @@ describe("a claim without JavaScript", () => {
 
   it("shows the sentence, result, control, limits, proof date, and engine", () => {
     expect(html).toContain("verified 2026-02-03 · engine 9.8.7 · 80 runs");
-    expect(html).toContain(claim.says);
+    expect(html).toContain(claim.description);
     expect(html).toMatch(/Each run tests this rule: “.+” [^:]+: violated in \d+ of 40 runs/);
-    expect(html).toContain(claim.control.says);
+    expect(html).toContain(claim.control.description);
     expect(html).toContain("held in all 40 runs");
     expect(html).not.toContain("Claim: violated");
     expect(html).toContain("Leaves out:");
@@ -64,7 +64,7 @@ describe("a claim without JavaScript", () => {
   });
 
   it("embeds the live claim's data without injecting markup", () => {
-    const hostile = renderStaticClaim({ ...claim, says: '<img src=x onerror="alert(1)">' }, undefined);
+    const hostile = renderStaticClaim({ ...claim, description: '<img src=x onerror="alert(1)">' }, undefined);
     expect(hostile).not.toContain("<img");
     expect(hostile).toContain("&lt;img src=x onerror=&quot;alert(1)&quot;&gt;");
     const attribute = /data-claim="([^"]*)"/.exec(html)![1]!;

@@ -135,18 +135,19 @@ export function renderExplanation(drill: Drill, chapter: DrillData["chapter"], i
   return [
     markup`<p>${summary}</p>`,
     renderParagraph("Why tonight?", whyTonight),
-    clue.says !== "" && renderParagraph("The clue:", clue.panel === "" ? clue.says : `${clue.says} ${clueHint}`),
+    clue.description !== "" &&
+      renderParagraph("The clue:", clue.panel === "" ? clue.description : `${clue.description} ${clueHint}`),
     renderParagraph("The false lead:", falseLead),
     after &&
-      markup`<p><strong>A real incident like this:</strong> <a href="${after.url}">${after.incident}</a>. ${after.says}</p>`,
+      markup`<p><strong>A real incident like this:</strong> <a href="${after.url}">${after.incident}</a>. ${after.description}</p>`,
     renderParagraph("What the model leaves out:", leavesOut),
     markup`<p>Related chapter: <a href="${chapter.url}">${chapter.name}</a></p>`,
   ];
 }
 
 function renderTimelineCard({ timeline }: Debrief): Markup {
-  const items = timeline.map(({ at, says, step }) => {
-    return markup`<li><span class="oc-muted">${at}</span> <span>${says}</span> ${step !== undefined && renderBadge(String(step), "action")}</li>`;
+  const items = timeline.map(({ at, text, step }) => {
+    return markup`<li><span class="oc-muted">${at}</span> <span>${text}</span> ${step !== undefined && renderBadge(String(step), "action")}</li>`;
   });
   return renderCard({ id: "timeline", title: "Timeline" }, markup`<ul class="oc-events">${items}</ul>`);
 }
@@ -222,8 +223,8 @@ export function renderDebrief(data: DrillData, view: ViewState, { scores, next, 
   ];
   const correction =
     !answer.isCorrect &&
-    markup`<p><strong>The correct answer: ${correctAnswer.says}.</strong> ${correctAnswer.reply}</p>`;
-  const verdict = markup`<p>${drill.question.asks}</p><p><strong>${answer.isCorrect ? "Correct" : "Not quite"}: ${answer.says}.</strong> ${answer.reply}</p>${correction}`;
+    markup`<p><strong>The correct answer: ${correctAnswer.text}.</strong> ${correctAnswer.reply}</p>`;
+  const verdict = markup`<p>${drill.question.text}</p><p><strong>${answer.isCorrect ? "Correct" : "Not quite"}: ${answer.text}.</strong> ${answer.reply}</p>${correction}`;
   const win =
     won && markup`<p class="oc-win">✓ ${describeWin(computeImpact(actual), computeImpact(best), debrief.bestAt)}</p>`;
   const comparison =

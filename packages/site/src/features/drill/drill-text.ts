@@ -52,7 +52,7 @@ function renderMessage(panel: Panel, { play }: Player): Content {
   const waits = Array.from({ length: Math.ceil(getReplyDelay(panel) / minute) }, (): Move => ({ kind: "wait" }));
   const content = play([acknowledge, { kind: "open", id: panel.id }, ...waits]).open[0]?.content;
   if (content?.kind !== "text") return undefined;
-  const text = markup`<p class="oc-message">${content.says}</p>`;
+  const text = markup`<p class="oc-message">${content.text}</p>`;
   if (waits.length === 0) return renderSection(panel.name, text);
   // A colleague's delayed reply may give away the answer, so collapse it.
   return markup`<details><summary>${panel.name}: the reply arrives at ${content.at}</summary>${text}</details>`;
@@ -111,10 +111,10 @@ ${list([...renderChoices(drill), markup`<strong>Wait.</strong>`])}
 <details><summary>How each action does on its own</summary>
 ${renderOutcomes(drill, selectNotableOutcomes(drill, outcomes))}
 </details>
-<h2>${question.asks}</h2>
-${list(shuffle(question.answers, 0).map(({ says }) => says))}
+<h2>${question.text}</h2>
+${list(shuffle(question.answers, 0).map(({ text }) => text))}
 <details><summary>The answer and what happened</summary>
-<p><strong>${correct.says}.</strong> ${correct.reply}</p>
+<p><strong>${correct.text}.</strong> ${correct.reply}</p>
 ${reasons.length > 0 && list(reasons)}
 ${renderExplanation(drill, chapter)}
 </details>`;

@@ -20,16 +20,16 @@ graph:
     shop: { instances: 2, concurrency: 9, steps: [{ call: { to: stock, timeout: 500 ms } }] }
     stock: { instances: 1, concurrency: 9, steps: [{ work: 20 ms }] }
 customers: people
-rings: 3 min
+pagedAt: 3 min
 ends: 10 min
 faults:
-  bug: { errors: stock, share: 100 %, at: 2 min, for: 1 h, says: a secret bug }
+  bug: { errors: stock, share: 100 %, at: 2 min, for: 1 h, description: a secret bug }
 question:
-  asks: What <i>broke</i>?
-  answers: [{ says: <i>Stock</i>, right: true, reply: <i>Yes</i> }, { says: The shop, reply: No. }]
+  text: What <i>broke</i>?
+  answers: [{ text: <i>Stock</i>, correct: true, reply: <i>Yes</i> }, { text: The shop, reply: No. }]
 story: A <i>secret</i> story.
 whyTonight: Bad luck.
-clue: { look: services, says: A secret clue. }
+clue: { look: services, description: A secret clue. }
 leavesOut: A lot.
 chapter: operate/on-call-incidents
 `;

@@ -57,7 +57,7 @@ function renderImpactStats(view: ViewState): Content {
 }
 
 const renderStatusChoices = ({ drill, state }: ViewState): Markup =>
-  markup`<div class="oc-list">${drill.status.map((says, status) => renderToggle(`tell.${status}`, says, status === state.status))}</div>`;
+  markup`<div class="oc-list">${drill.status.map((description, status) => renderToggle(`tell.${status}`, description, status === state.status))}</div>`;
 
 function renderBar(view: ViewState, scope: Scope): Content {
   const { drill, state, role, controls } = view;
@@ -94,7 +94,7 @@ function renderMessage({ panel, content }: OpenPanel): Content {
   if (content.kind === "text")
     return renderCard(
       { ...header, note: `${content.isLive ? "updated" : "at"} ${content.at}` },
-      markup`<p class="oc-message">${content.says}</p>`,
+      markup`<p class="oc-message">${content.text}</p>`,
     );
   // An older link can open a dashboard, but those are always visible now.
   return (
@@ -131,9 +131,9 @@ function renderClosingQuestion(view: ViewState): Markup {
     ]);
   }
   const answers = shuffle(drill.question.answers, attempt).map((answer) =>
-    renderButton(`explain.${drill.question.answers.indexOf(answer)}`, answer.says),
+    renderButton(`explain.${drill.question.answers.indexOf(answer)}`, answer.text),
   );
-  return renderCard({ id: "ask", title: drill.question.asks }, markup`<div class="oc-list">${answers}</div>`);
+  return renderCard({ id: "ask", title: drill.question.text }, markup`<div class="oc-list">${answers}</div>`);
 }
 
 /** Renders the console, from the acknowledgment to the closing question. */

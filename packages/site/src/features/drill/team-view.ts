@@ -51,7 +51,7 @@ export function renderSheet(drill: Drill): Markup | undefined {
 <p>It has all the answers, so keep it to yourself. They apply to the team's first attempt, because “Play again” may move the fault.</p>
 <ol>
 <li><strong>5 minutes: set up.</strong> Everyone opens <span class="oc-url">this drill's page</span> and picks a role. Read the rules below aloud.</li>
-<li><strong>15 minutes: play.</strong> Just listen, and note when the commander hears this: “${clue.says}” It's visible to the ${formatRolesWithClue(drill)}. If the team is stuck, ask the commander who hasn't spoken yet.</li>
+<li><strong>15 minutes: play.</strong> Just listen, and note when the commander hears this: “${clue.description}” It's visible to the ${formatRolesWithClue(drill)}. If the team is stuck, ask the commander who hasn't spoken yet.</li>
 <li><strong>20 minutes: debrief</strong> on the commander's screen. Before the commander answers the last question there, everyone says what they think went wrong. Then ask:
 <ul><li>Who was the first to know what was wrong, and when did the commander hear it?</li><li>What did you assume that turned out to be wrong, and why did it seem right at the time?</li><li>What did nobody ask?</li></ul></li>
 <li><strong>5 minutes: wrap up.</strong> The commander copies the postmortem. Agree on one thing to check in your own services.</li>

@@ -10,7 +10,7 @@ export interface ComparisonInput {
 
 /** Renders the cost comparison and a diff against the reference solution, collapsed by default. */
 export function renderComparison({
-  comparison: { says, measures },
+  comparison: { message, measures },
   text,
   solution,
   explanation,
@@ -34,7 +34,7 @@ export function renderComparison({
   return make(
     "details",
     { class: "ex-comparison" },
-    make("summary", {}, `Compare it with the handbook’s solution. ${says}`),
+    make("summary", {}, `Compare it with the handbook’s solution. ${message}`),
     ...(differing.length === 0 ? [make("p", {}, "All costs are the same.")] : [table]),
     make("p", {}, explanation),
     ...renderDiff(text, solution),

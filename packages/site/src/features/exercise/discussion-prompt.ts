@@ -5,7 +5,7 @@ import type { ExerciseData } from "./exercise-data.ts";
 
 export interface SummaryStep {
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** The verdict's headline and the steps of the failing run. */
@@ -29,7 +29,7 @@ async function buildPost(question: string, { headline, steps, text, link }: Disc
   // Use a longer fence than any in the code.
   const fence = "`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1)));
   const failingRun = steps
-    .map(({ title, says }, index) => `${index + 1}. ${escapeMarkdown(title)}. ${escapeMarkdown(says)}`)
+    .map(({ title, description }, index) => `${index + 1}. ${escapeMarkdown(title)}. ${escapeMarkdown(description)}`)
     .join("\n");
   const code = `${fence}ts\n${text.trimEnd()}\n${fence}`;
   return [question, escapeMarkdown(headline), failingRun, code, `[Open this code in the exercise](${await link()})`]

@@ -163,7 +163,7 @@ export class ExerciseEditor {
 
   async #judge(text: string): Promise<Verdict> {
     const { code, names, errorLine } = toScript(text);
-    if (errorLine !== undefined) return { kind: "error", says: "This isn't valid TypeScript", line: errorLine };
+    if (errorLine !== undefined) return { kind: "error", message: "This isn't valid TypeScript", line: errorLine };
     const script = await fetch(siteUrl(`/exercises/${this.#data.id}.js`)).catch(() => undefined);
     if (script?.ok !== true) throw new Error("The tests didn't load. Check your connection and try again.");
     const parameters = [...new Set([...names, "fieldbookRound"])].join(",");
@@ -177,13 +177,13 @@ export class ExerciseEditor {
       return outcome !== undefined;
     });
     if (outcome === undefined)
-      return { kind: "error", says: "Your code didn't finish, so the page stopped it. Check for an infinite loop" };
+      return { kind: "error", message: "Your code didn't finish, so the page stopped it. Check for an infinite loop" };
     if (outcome.kind === "verdict") return outcome.verdict;
-    const { says = "Your code couldn't start, and the browser didn't say why", line = 0 } =
-      outcome.says === undefined
+    const { message = "Your code couldn't start, and the browser didn't say why", line = 0 } =
+      outcome.message === undefined
         ? ((await trackImport(import("./syntax-error.ts"))).findSyntaxError(userScript) ?? {})
         : outcome;
-    return { kind: "error", says, line: line >= 1 && line <= lines ? line : undefined };
+    return { kind: "error", message, line: line >= 1 && line <= lines ? line : undefined };
   }
 
   #show(verdict: Verdict, text: string): void {

@@ -9,7 +9,7 @@ it.each([
   ["if (read.answers === ctx.nodes.length / 2 + 1) finish();", "2.5"],
 ])("reports a pitfall for users of other languages: %s", (code, message) => {
   expect(findPitfalls(`// The first line.\n${code}`)).toEqual([
-    { line: 2, says: expect.stringContaining(message) as string },
+    { line: 2, message: expect.stringContaining(message) as string },
   ]);
 });
 

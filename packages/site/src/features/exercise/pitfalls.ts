@@ -4,7 +4,7 @@ import type { SyntaxNode } from "@lezer/common";
 /** Code that's idiomatic in another language but silently means something else in JavaScript. */
 export interface Pitfall {
   readonly line: number;
-  readonly says: string;
+  readonly message: string;
 }
 
 const arrayComparisonMessage =
@@ -37,12 +37,12 @@ export function findPitfalls(text: string): readonly Pitfall[] {
   const pitfalls: Pitfall[] = [];
   typescriptLanguage.parser.parse(text).iterate({
     enter({ node, from }) {
-      const says = findPitfallAt(node, text);
-      if (says !== undefined) pitfalls.push({ line: text.slice(0, from).split("\n").length, says });
+      const message = findPitfallAt(node, text);
+      if (message !== undefined) pitfalls.push({ line: text.slice(0, from).split("\n").length, message });
     },
   });
   return pitfalls.filter(
     (pitfall, index) =>
-      pitfalls.findIndex(({ line, says }) => line === pitfall.line && says === pitfall.says) === index,
+      pitfalls.findIndex(({ line, message }) => line === pitfall.line && message === pitfall.message) === index,
   );
 }

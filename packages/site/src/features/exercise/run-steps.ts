@@ -55,23 +55,23 @@ function describeFaults(record: SceneRecord, from: number, until: number): reado
   ];
 }
 
-const describeOtherEvents = (says: readonly string[]): string =>
-  says.length === 0 ? "" : ` Meanwhile, ${says.join(", and ")}.`;
+const describeOtherEvents = (description: readonly string[]): string =>
+  description.length === 0 ? "" : ` Meanwhile, ${description.join(", and ")}.`;
 
 /** Describes a run from the clients' point of view, with each request and its response. */
 function describeCalls(record: SceneRecord): readonly SceneStep[] {
   const { from, until } = record;
   const calls: readonly RecordedCall[] = record.calls.toSorted((a, b) => a.at - b.at).slice(-maxSteps);
   if (calls.length === 0) {
-    const says = `No client has sent a request yet.${describeOtherEvents(describeFaults(record, from, until))}`;
-    return [{ at: from, title: "Before the first request", says }];
+    const description = `No client has sent a request yet.${describeOtherEvents(describeFaults(record, from, until))}`;
+    return [{ at: from, title: "Before the first request", description }];
   }
   return calls.map((call, index) => {
     const next = calls[index + 1]?.at ?? until;
     return {
       at: Math.max(from, call.at),
       title: capitalize(`${call.asks}: ${call.told}`),
-      says: `Client ${call.client + 1} calls server ${call.node + 1}.${describeOtherEvents(describeFaults(record, call.at, Math.max(call.until, next)))}`,
+      description: `Client ${call.client + 1} calls server ${call.node + 1}.${describeOtherEvents(describeFaults(record, call.at, Math.max(call.until, next)))}`,
     };
   });
 }
@@ -82,7 +82,11 @@ export function describeSteps({ record, landmarks }: Extract<FailingRun, { kind:
   for (const step of [...describeCalls(record), ...landmarks].toSorted((a, b) => a.at - b.at)) {
     // The player can't stop between two simultaneous steps.
     const previous = steps.at(-1)?.at === step.at ? steps.pop() : undefined;
-    steps.push(previous === undefined ? step : { ...step, says: `${previous.title}. ${previous.says} ${step.says}` });
+    steps.push(
+      previous === undefined
+        ? step
+        : { ...step, description: `${previous.title}. ${previous.description} ${step.description}` },
+    );
   }
   return steps.with(0, { ...steps[0]!, at: record.from });
 }

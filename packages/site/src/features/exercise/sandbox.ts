@@ -4,7 +4,7 @@
  */
 
 /** The site's CSP includes this script's hash, and a test checks that they match. */
-const bootstrap = `if(origin==="null"){let w;onmessage=({data:d})=>{w?.terminate();if(d===0)return;const t=m=>parent.postMessage(m,"*");w=new Worker("data:text/javascript;charset=utf-8,"+encodeURIComponent(d.text));w.onmessage=e=>t(e.data);w.onerror=e=>{e.preventDefault();t({kind:"thrown",says:e.message,line:e.lineno})};w.postMessage(d.ask)};parent.postMessage(0,"*")}`;
+const bootstrap = `if(origin==="null"){let w;onmessage=({data:d})=>{w?.terminate();if(d===0)return;const t=m=>parent.postMessage(m,"*");w=new Worker("data:text/javascript;charset=utf-8,"+encodeURIComponent(d.text));w.onmessage=e=>t(e.data);w.onerror=e=>{e.preventDefault();t({kind:"thrown",message:e.message,line:e.lineno})};w.postMessage(d.ask)};parent.postMessage(0,"*")}`;
 
 const frameHtml = `<!doctype html><meta http-equiv="Content-Security-Policy" content="default-src 'none';script-src 'unsafe-inline';worker-src data:"><script>${bootstrap}</script>`;
 

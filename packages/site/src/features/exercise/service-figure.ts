@@ -5,7 +5,7 @@ import { drawClaim } from "../../drawing/figures/claim/draw-claim.ts";
 export function drawService(
   container: HTMLElement,
   { requests, successes, span }: Omit<Extract<FailingRun, { kind: "service" }>, "steps">,
-  identity: { readonly id: string; readonly says: string },
+  identity: { readonly id: string; readonly description: string },
 ): void {
   const drawing = {
     kind: "time",

@@ -1,7 +1,7 @@
 import { parse } from "acorn";
 
 export interface ScriptError {
-  readonly says: string;
+  readonly message: string;
   readonly line: number;
 }
 
@@ -14,6 +14,6 @@ export function findSyntaxError(script: string): ScriptError | undefined {
     const { message, loc } = error as SyntaxError & { readonly loc?: { readonly line: number } };
     if (loc === undefined) throw error;
     // The message ends with a position in the generated script.
-    return { says: `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, "")}`, line: loc.line };
+    return { message: `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, "")}`, line: loc.line };
   }
 }

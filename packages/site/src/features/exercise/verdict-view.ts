@@ -27,17 +27,17 @@ type SolvedVerdict = Extract<Verdict, { kind: "solved" }>;
 /** Renders a verdict and returns its headline for screen readers. */
 export function showVerdict(container: HTMLElement, verdict: Verdict, options: VerdictOptions): string {
   const { goToLine } = options;
-  const pitfalls = options.pitfalls.map(({ line, says }) =>
-    make("p", {}, "See ", createLineButton(line, goToLine), `: ${says}.`),
+  const pitfalls = options.pitfalls.map(({ line, message }) =>
+    make("p", {}, "See ", createLineButton(line, goToLine), `: ${message}.`),
   );
   if (verdict.kind === "error") {
-    const { says, line } = verdict;
-    const sentence = /[.?!]$/.test(says) ? says : `${says}.`;
+    const { message, line } = verdict;
+    const sentence = /[.?!]$/.test(message) ? message : `${message}.`;
     const lineLink = line === undefined ? [] : [make("p", {}, "Go to ", createLineButton(line, goToLine), ".")];
     container.replaceChildren(make("h4", { class: "ex-failed" }, sentence), ...lineLink, ...pitfalls);
     return sentence;
   }
-  const headline = verdict.kind === "wrong" ? `Not yet: ${verdict.says}` : `Solved. ${options.data.solved}`;
+  const headline = verdict.kind === "wrong" ? `Not yet: ${verdict.message}` : `Solved. ${options.data.solved}`;
   container.replaceChildren(
     make("h4", { class: verdict.kind === "wrong" ? "ex-failed" : "ex-passed" }, headline),
     ...pitfalls,
@@ -51,7 +51,7 @@ export function showVerdict(container: HTMLElement, verdict: Verdict, options: V
 }
 
 function listSummarySteps({ failingRun, cause }: FailedVerdict): readonly SummaryStep[] {
-  if (failingRun.kind === "scene") return [{ title: "Cause", says: cause }];
+  if (failingRun.kind === "scene") return [{ title: "Cause", description: cause }];
   return failingRun.kind === "service" ? failingRun.steps : describeSteps(failingRun);
 }
 
@@ -89,15 +89,17 @@ function renderRun(run: FailingRun, id: string): HTMLElement {
 }
 
 function renderSteps(steps: readonly SummaryStep[]): HTMLElement {
-  const items = steps.map(({ title, says }) => make("li", {}, make("strong", {}, title), make("p", {}, says)));
+  const items = steps.map(({ title, description }) =>
+    make("li", {}, make("strong", {}, title), make("p", {}, description)),
+  );
   return make("ol", { class: "ex-steps" }, ...items);
 }
 
 function renderServiceRun({ steps, ...run }: Extract<FailingRun, { kind: "service" }>, id: string): HTMLElement {
   const figure = make("div", { class: "claim-figure" });
-  const says = steps.map(({ title }) => title).join(". ");
+  const description = steps.map(({ title }) => title).join(". ");
   void trackImport(import("./service-figure.ts")).then(({ drawService }) =>
-    drawService(figure, run, { id: `${id}-run`, says }),
+    drawService(figure, run, { id: `${id}-run`, description }),
   );
   return make("div", {}, figure, renderSteps(steps));
 }

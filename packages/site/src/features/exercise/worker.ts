@@ -11,7 +11,7 @@ export type WorkerResponse =
   | { readonly kind: "progress"; readonly done: number; readonly of: number }
   | { readonly kind: "verdict"; readonly verdict: Verdict }
   /** The browser's message for an uncaught error. Firefox gives no message or line for a syntax error. */
-  | { readonly kind: "thrown"; readonly says: string | undefined; readonly line: number | undefined };
+  | { readonly kind: "thrown"; readonly message: string | undefined; readonly line: number | undefined };
 
 export interface WorkerRequest {
   /** The number of lines in the reader's code. */
@@ -102,12 +102,12 @@ function grade({ lines, names }: WorkerRequest): Verdict {
   const available = { exercise: undefined, ...helpers };
   const unknown = names.find((name) => !Object.hasOwn(available, name));
   if (unknown !== undefined) {
-    const says = `"fieldbook/exercises" doesn't export "${unknown}" for this exercise. Available: ${Object.keys(available).join(", ")}`;
-    return { kind: "error", says };
+    const message = `"fieldbook/exercises" doesn't export "${unknown}" for this exercise. Available: ${Object.keys(available).join(", ")}`;
+    return { kind: "error", message };
   }
   try {
     const handlers = evaluate(helpers);
-    if (handlers === undefined) return { kind: "error", says: `The call exercise("${id}", { … }) is missing` };
+    if (handlers === undefined) return { kind: "error", message: `The call exercise("${id}", { … }) is missing` };
     const freshInstance = evaluate(helpers);
     return judge(handlers, {
       freshInstance,
@@ -119,8 +119,8 @@ function grade({ lines, names }: WorkerRequest): Verdict {
     let inner = error;
     while (inner instanceof Error && inner.cause instanceof Error) inner = inner.cause;
     const line = inner instanceof Error ? findLine(inner) : undefined;
-    const says = inner instanceof Error ? inner.message : String(inner);
-    return { kind: "error", says, line };
+    const message = inner instanceof Error ? inner.message : String(inner);
+    return { kind: "error", message, line };
   }
 }
 

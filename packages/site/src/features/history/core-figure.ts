@@ -10,7 +10,7 @@ const charWidth = 7.5;
 
 /** Draws the conflicting operations, with a lane per client and an arrow for each ordering constraint. */
 export function drawCore(
-  { core, arrows, says }: Pick<HistoryDiagram, "core" | "arrows" | "says">,
+  { core, arrows, message }: Pick<HistoryDiagram, "core" | "arrows" | "message">,
   availableWidth = maxWidth,
 ): string {
   // Drawn at its displayed size, so that labels stay legible on a phone.
@@ -33,7 +33,7 @@ export function drawCore(
     const length = Math.max(26, to - from);
     const bar = element("rect", { x: from, y, width: length, height: barHeight, rx: 4, class: kind });
     // Transactions are too long to spell out, and the explanation refers to them as T1, T2, and so on.
-    const label = operation.label.startsWith("T") ? operation.label : truncate(operation.says, 32);
+    const label = operation.label.startsWith("T") ? operation.label : truncate(operation.description, 32);
     const labelWidth = label.length * charWidth;
     const position =
       labelWidth + 8 <= length || label === operation.label
@@ -41,7 +41,7 @@ export function drawCore(
         : { x: Math.min(from, width - labelWidth), y: y - 6 };
     return bar + textElement("text", position, label);
   });
-  const links = arrows.map(({ from, to, says: label }) => {
+  const links = arrows.map(({ from, to, description: label }) => {
     const source = core[from]!;
     const target = core[to]!;
     const start = { x: x(source.from) + 13, y: getLaneCenter(source) };
@@ -55,7 +55,7 @@ export function drawCore(
     tip,
   );
   const content = element("defs", {}, marker) + rows.join("") + bars.join("") + links.join("");
-  const frame = { viewBox: `0 0 ${width} ${height}`, role: "img", class: "history-core", "aria-label": says };
+  const frame = { viewBox: `0 0 ${width} ${height}`, role: "img", class: "history-core", "aria-label": message };
   return element("svg", frame, content);
 }
 

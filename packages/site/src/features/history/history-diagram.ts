@@ -9,7 +9,7 @@ export interface DisplayOperation {
   readonly lane: string;
   /** "line 7" */
   readonly location: string;
-  readonly says: string;
+  readonly description: string;
   readonly from: number;
   /** `Infinity` if there was no response. */
   readonly to: number;
@@ -21,13 +21,13 @@ export interface HistoryDiagram {
   /** "Not strict serializable" */
   readonly title: string;
   /** A one-sentence explanation. */
-  readonly says: string;
+  readonly message: string;
   /** Additional information, such as the levels that hold and anything that was skipped. */
   readonly notes: readonly string[];
   /** The conflicting operations. */
   readonly core: readonly DisplayOperation[];
   /** Ordering constraints, as indexes into `core`. */
-  readonly arrows: readonly { readonly from: number; readonly to: number; readonly says: string }[];
+  readonly arrows: readonly { readonly from: number; readonly to: number; readonly description: string }[];
   readonly all: LaneData;
 }
 
@@ -38,7 +38,7 @@ export interface LaneData {
   readonly from: readonly number[];
   /** `null` if there was no response. */
   readonly to: readonly (number | null)[];
-  readonly says: readonly string[];
+  readonly description: readonly string[];
   /** The indexes of the core's operations. */
   readonly marked: readonly number[];
 }
@@ -64,32 +64,32 @@ export function buildHistoryDiagram(historyVerdict: HistoryVerdict): HistoryDiag
     ...new Set([...marked.map((index) => history[index]!.process), ...history.map((operation) => operation.process)]),
   ];
   const lanes = new Map(processes.map((process, lane) => [process, lane]));
-  const says =
-    verdict.verdict === "holds" ? "" : verdict.verdict === "unknown" ? verdict.says : verdict.contradiction.says;
+  const message =
+    verdict.verdict === "holds" ? "" : verdict.verdict === "unknown" ? verdict.message : verdict.contradiction.says;
   return {
     verdict: verdict.verdict,
     title: { holds: capitalize(words[0]), violated: capitalize(words[1] ?? "Violated"), unknown: "No verdict" }[
       verdict.verdict
     ],
-    says: nameProcesses(says, (process) => names.get(process)),
+    message: nameProcesses(message, (process) => names.get(process)),
     notes: [...(transactions === undefined ? [] : describeLevels(transactions)), ...warnings],
     core: marked.map((index, position) => ({
       label: transactions === undefined ? String(position + 1) : `T${position + 1}`,
       lane: getName(history[index]!.process),
       location: isOneLine ? `operation ${index + 1}` : `line ${lines[index] ?? "?"}`,
-      says: describe(index),
+      description: describe(index),
       from: history[index]!.called,
       to: history[index]!.returned,
     })),
     arrows: (anomaly?.cycle ?? []).map(({ from, to, kind }) => {
-      return { from: marked.indexOf(from), to: marked.indexOf(to), says: arrowLabels[kind] };
+      return { from: marked.indexOf(from), to: marked.indexOf(to), description: arrowLabels[kind] };
     }),
     all: {
       lanes: processes.map(getName),
       lane: history.map(({ process }) => lanes.get(process)!),
       from: history.map(({ called }) => called),
       to: history.map(({ returned }) => (returned === Infinity ? null : returned)),
-      says: history.map((_, index) => describe(index)),
+      description: history.map((_, index) => describe(index)),
       marked,
     },
   };

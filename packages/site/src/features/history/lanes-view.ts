@@ -51,7 +51,7 @@ export class LanesView {
     const accent = accentColor === "auto" ? "#b3261e" : accentColor;
     context.font = "12px system-ui, sans-serif";
     context.textBaseline = "middle";
-    const { lanes, lane, from, to, says } = this.#data;
+    const { lanes, lane, from, to, description } = this.#data;
     for (let index = 0; index < from.length; index += 1) {
       const startTime = from[index]!;
       const until = to[index] ?? this.#end + 1;
@@ -73,7 +73,7 @@ export class LanesView {
       context.clip();
       context.fillStyle = mark === undefined ? color : "#fff";
       context.fillText(
-        `${mark === undefined ? "" : `${mark}: `}${says[index]!}`,
+        `${mark === undefined ? "" : `${mark}: `}${description[index]!}`,
         Math.max(0, x) + 4,
         y + this.#laneHeight / 2,
       );
@@ -134,7 +134,7 @@ export class LanesView {
       this.#drag = { x: event.offsetX, y: event.offsetY };
       return;
     }
-    const { lane, from, to, says, lanes } = this.#data;
+    const { lane, from, to, description, lanes } = this.#data;
     const row = Math.floor((event.offsetY + this.#top) / this.#laneHeight);
     const time = this.#timeAt(event.offsetX);
     const tolerance = this.#timeAt(event.offsetX + 2) - time;
@@ -142,7 +142,7 @@ export class LanesView {
       (startTime, position) =>
         lane[position] === row && startTime - tolerance <= time && (to[position] ?? Infinity) + tolerance >= time,
     );
-    this.#description.textContent = index < 0 ? "" : `${lanes[row]!}: ${says[index]!}`;
+    this.#description.textContent = index < 0 ? "" : `${lanes[row]!}: ${description[index]!}`;
   }
 
   #onKeyDown(event: KeyboardEvent): void {

@@ -6,15 +6,15 @@ const marks = { holds: "✓", violated: "✕", unknown: "?" } as const;
 
 /** Renders a checked history: the verdict, the reason, and the operations involved. */
 export function renderResult(diagram: HistoryDiagram, width?: number): string {
-  const { verdict, title, says, core, notes, all } = diagram;
-  const rows = core.map(({ label, location, lane, says: text }) => {
+  const { verdict, title, message, core, notes, all } = diagram;
+  const rows = core.map(({ label, location, lane, description: text }) => {
     const cells = [label, location, lane, text].map((cell) => `<td>${escapeText(cell)}</td>`).join("");
     return `<tr>${cells}</tr>`;
   });
   const headerCells = ["", "Location", "Client", "Operation"].map((name) => `<th scope="col">${name}</th>`).join("");
   const table = `<table><thead><tr>${headerCells}</tr></thead><tbody>${rows.join("")}</tbody></table>`;
   return `<h2 class="history-verdict history-${verdict}">${marks[verdict]} ${escapeText(title)}</h2>
-${says === "" ? "" : `<p>${escapeText(says)}</p>`}
+${message === "" ? "" : `<p>${escapeText(message)}</p>`}
 ${core.length === 0 ? "" : `<figure>${drawCore(diagram, width)}</figure>\n<div class="history-table">${table}</div>`}
 ${notes.map((note) => `<p class="history-note">${escapeText(note)}</p>`).join("\n")}
 <h3>All ${all.from.length} operations</h3>

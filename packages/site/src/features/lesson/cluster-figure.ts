@@ -33,7 +33,7 @@ export function drawClusterFigure(record: SceneRecord, time: number, width: numb
   const description = [
     ...views.map((view, node) => describeNode(view, getName(node))),
     ...(sides === undefined ? [] : ["The network is partitioned."]),
-    ...bubbles.map(({ node, says }) => `Next to ${getName(node).toLowerCase()}: ${says}.`),
+    ...bubbles.map(({ node, description: text }) => `Next to ${getName(node).toLowerCase()}: ${text}.`),
   ];
   const boxes = placeBubbles(ring, bubbles);
   const occupied = [...boxes];
@@ -77,10 +77,12 @@ function drawLinks(ring: Ring, sides: readonly (number | undefined)[] = []): str
 
 function drawNode({ nodes, size, isNarrow }: Ring, node: number, view: NodeDisplay): string {
   const { x, y } = nodes[node]!;
-  const { tone, leads = false, waits = false, says } = view === "down" ? { says: "down" } : view;
+  const { tone, leads = false, waits = false, description } = view === "down" ? { description: "down" } : view;
   const kind = `${leads ? " ls-leader" : ""}${waits ? " ls-waiting" : ""}${view === "down" ? " ls-down" : ""}`;
   const label =
-    says === undefined ? "" : textElement("text", { class: "ls-caption", x, y: y + size + (isNarrow ? 14 : 16) }, says);
+    description === undefined
+      ? ""
+      : textElement("text", { class: "ls-caption", x, y: y + size + (isNarrow ? 14 : 16) }, description);
   return element(
     "g",
     { class: `ls-node ${getToneClass(tone)}${kind}` },
@@ -99,7 +101,9 @@ function drawItems(ring: Ring, node: Point, view: NodeDisplay): string {
   const all = view.items;
   const items: readonly ItemView[] = all.length > maxItems ? [{ text: "…" }, ...all.slice(1 - maxItems)] : all;
   const total = items.reduce((sum, item) => sum + getWidth(item, cell) + 2, -2);
-  const top = isUpper(ring, node) ? node.y - size - cell - 7 : node.y + size + (view.says === undefined ? 7 : 22);
+  const top = isUpper(ring, node)
+    ? node.y - size - cell - 7
+    : node.y + size + (view.description === undefined ? 7 : 22);
   let left = node.x - total / 2;
   return items
     .map((item) => {
@@ -140,7 +144,7 @@ function overlapsNode({ size }: Ring, node: Point, view: NodeDisplay | undefined
   const dx = Math.abs(at.x - node.x);
   const dy = at.y - node.y;
   if (dx < size + half.x && Math.abs(dy) < size + half.y) return true;
-  const stateText = view === "down" ? "down" : view?.says;
+  const stateText = view === "down" ? "down" : view?.description;
   if (stateText === undefined) return false;
   return dx < (stateText.length * charWidth) / 2 + half.x && dy > 0 && dy < size + 18 + half.y;
 }
@@ -208,7 +212,7 @@ function getEndpoints(ring: Ring, { from, to }: RecordedMessage): readonly [Poin
 /** A label next to a node: a client's request or response or, at the end, a bug's effect. */
 interface Bubble {
   readonly node: number;
-  readonly says: string;
+  readonly description: string;
   readonly isViolation?: boolean;
 }
 
@@ -218,25 +222,25 @@ function listBubblesAt({ calls, notes, until: end }: SceneRecord, time: number, 
   }
   return calls
     .filter(({ at, until }) => at <= time && until >= Math.min(since, time - holdMs.response))
-    .map(({ node, until, asks, told }) => ({ node, says: time >= until ? told : asks }));
+    .map(({ node, until, asks, told }) => ({ node, description: time >= until ? told : asks }));
 }
 
 const placeBubbles = (ring: Ring, bubbles: readonly Bubble[]): Box[] =>
   bubbles.map((bubble) => {
     const sameNode = bubbles.filter(({ node }) => node === bubble.node);
-    const width = 22 + bubble.says.length * 7.2;
+    const width = 22 + bubble.description.length * 7.2;
     const { x, y } = getLabelPosition(ring, bubble.node, { nth: sameNode.indexOf(bubble), of: sameNode.length }, width);
     return { x, y: y - 15, width, height: 30 };
   });
 
 const drawBubbles = (bubbles: readonly Bubble[], boxes: readonly Box[]): string =>
   bubbles
-    .map(({ says, isViolation = false }, index) => {
+    .map(({ description, isViolation = false }, index) => {
       const box = boxes[index]!;
       return (
         `<g class="ls-client${isViolation ? " ls-violation" : ""}">` +
         element("rect", { ...box, rx: 15 }) +
-        `<text x="${box.x + box.width / 2}" y="${box.y + 20}">${escapeText(says)}</text></g>`
+        `<text x="${box.x + box.width / 2}" y="${box.y + 20}">${escapeText(description)}</text></g>`
       );
     })
     .join("");

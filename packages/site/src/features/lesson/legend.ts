@@ -18,7 +18,9 @@ export function describeSymbols({ calls, states, messages }: SceneRecord): strin
   for (const { text } of items) {
     if (text.endsWith("?")) add(text, calls.find(({ marks }) => `${marks[0]}?` === text)?.asks);
   }
-  const symbols = [...meanings].map(([symbol, says]) => `${symbol.replace("✗", "×")} is “${says}”`).join(", ");
+  const symbols = [...meanings]
+    .map(([symbol, description]) => `${symbol.replace("✗", "×")} is “${description}”`)
+    .join(", ");
   const lost = messages.some((message) => message.lost === true) ? "An X between servers marks a lost message." : "";
   return [symbols === "" ? "" : `Legend: ${symbols}.`, lost].filter((part) => part !== "").join(" ");
 }

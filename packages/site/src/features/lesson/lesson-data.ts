@@ -4,7 +4,7 @@ import type { SceneRecord } from "@fieldbook/lab";
 export interface SceneStep {
   readonly at: number;
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A recorded run with its narration. */

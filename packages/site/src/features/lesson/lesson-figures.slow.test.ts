@@ -7,7 +7,7 @@ import { listEventTimes, describeEvents } from "./scene-state.ts";
 import { describeSymbols } from "./legend.ts";
 
 interface Label {
-  readonly says: string;
+  readonly description: string;
   readonly x: number;
   readonly y: number;
 }
@@ -15,12 +15,14 @@ interface Label {
 /** Finds pairs of overlapping labels, estimated from the average character width. */
 function findOverlappingLabels(svg: string): string[] {
   const labels = [...svg.matchAll(/<text[^>]* x="([-\d.]+)" y="([-\d.]+)"[^>]*>([^<]+)</g)].map(
-    ([, x, y, says = ""]): Label => ({ says, x: Number(x), y: Number(y) }),
+    ([, x, y, description = ""]): Label => ({ description, x: Number(x), y: Number(y) }),
   );
   const overlaps = (a: Label, b: Label): boolean =>
-    Math.abs(a.x - b.x) < 3.3 * (a.says.length + b.says.length) && Math.abs(a.y - b.y) < 9;
+    Math.abs(a.x - b.x) < 3.3 * (a.description.length + b.description.length) && Math.abs(a.y - b.y) < 9;
   return labels.flatMap((label, index) =>
-    labels.slice(index + 1).flatMap((other) => (overlaps(label, other) ? [`${label.says} and ${other.says}`] : [])),
+    labels
+      .slice(index + 1)
+      .flatMap((other) => (overlaps(label, other) ? [`${label.description} and ${other.description}`] : [])),
   );
 }
 
@@ -55,10 +57,10 @@ describe.each(records)("$id figures", ({ system, lesson, record }) => {
   it.each(lesson.mistakes)("end with the effect of $mutant", (bug) => {
     const { record: broken } = playScene(system, lesson, bug.scene, bug);
     const svg = drawClusterFigure(broken, broken.until, 600);
-    for (const { says } of broken.notes) expect(svg).toContain(`>${escapeText(says)}<`);
+    for (const { description } of broken.notes) expect(svg).toContain(`>${escapeText(description)}<`);
     expect(findOverlappingLabels(svg)).toEqual([]);
     expect(findOverlappingLabels(drawClusterFigure(broken, broken.until, 340))).toEqual([]);
-    expect(describeEvents(broken, broken.until)).toContain(broken.notes.at(-1)!.says);
+    expect(describeEvents(broken, broken.until)).toContain(broken.notes.at(-1)!.description);
   });
 
   it("describe each event", () => {

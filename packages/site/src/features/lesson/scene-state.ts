@@ -7,9 +7,9 @@ export type NodeDisplay = NodeView | "down";
 export function getNodesAt({ nodes, states, troubles }: SceneRecord, time: number): readonly NodeDisplay[] {
   const views: NodeDisplay[] = Array.from({ length: nodes }, () => ({}));
   for (const { node, at, look: view } of states) if (at <= time) views[node] = view;
-  for (const { node, from, until, says } of troubles) {
+  for (const { node, from, until, description } of troubles) {
     const view = views[node]!;
-    if (from <= time && time < until && view !== "down") views[node] = { says, ...view };
+    if (from <= time && time < until && view !== "down") views[node] = { description, ...view };
   }
   return views;
 }
@@ -52,7 +52,7 @@ export function describeNode(view: NodeDisplay, name: string): string {
   if (view === "down") return `${name} is down.`;
   const items = (view.items ?? []).map(({ text }) => text).filter((text) => text !== "");
   const parts = [
-    ...(view.says === undefined ? [] : [view.says]),
+    ...(view.description === undefined ? [] : [view.description]),
     ...(items.length > 0 ? [`has ${items.join(", ")}`] : []),
   ];
   return `${name}: ${parts.length === 0 ? "nothing yet" : parts.join("; ")}.`;
@@ -74,7 +74,8 @@ export function describeEvents(record: SceneRecord, time: number): string {
     if (view === previous) return [];
     if (view === "down") return [`${getName(node)} goes down.`];
     if (previous === "down") return [`${getName(node)} is back.`];
-    if (view.says !== previous.says && view.says !== undefined) return [`${getName(node)}: ${view.says}.`];
+    if (view.description !== previous.description && view.description !== undefined)
+      return [`${getName(node)}: ${view.description}.`];
     if (joinItemLabels(view) !== joinItemLabels(previous))
       return [describeNode({ items: view.items ?? [] }, getName(node))];
     return [];
@@ -84,6 +85,8 @@ export function describeEvents(record: SceneRecord, time: number): string {
     ...(until === time ? ["The partition heals."] : []),
   ]);
   const effects =
-    time === record.until && notes.length > 0 ? [`Result: ${notes.map(({ says }) => says).join("; ")}.`] : [];
+    time === record.until && notes.length > 0
+      ? [`Result: ${notes.map(({ description }) => description).join("; ")}.`]
+      : [];
   return [...calls.flatMap(formatCall), ...changed, ...links, ...effects].join(" ");
 }

@@ -35,11 +35,11 @@ function shrinkFrom(setup: RunSetup, code: string, container: HTMLElement): void
 }
 
 function renderTimeline({ run, timeline }: CounterexampleData): HTMLElement[] {
-  const lines = timeline?.lines.map(({ time, where, says }) =>
-    make("li", {}, `${milliseconds(time)}, ${where} ${says}`),
+  const lines = timeline?.lines.map(({ time, where, description }) =>
+    make("li", {}, `${milliseconds(time)}, ${where} ${description}`),
   );
   return [
-    renderVerdictLine(run.verdict, `: ${run.property}. ${run.says}`),
+    renderVerdictLine(run.verdict, `: ${run.property}. ${run.message}`),
     make("ol", { class: "wb-timeline" }, ...(lines ?? [])),
   ];
 }

@@ -5,8 +5,8 @@ import type { SceneStep } from "./lesson-data.ts";
 export const renderStepList = (steps: readonly SceneStep[]): string =>
   steps
     .map(
-      ({ title, says }, index) =>
+      ({ title, description }, index) =>
         `<li><button type="button" value="${index}">${steps.length > 1 ? `<b>${index + 1}</b> ` : ""}<span>${escapeText(title)}</span></button>` +
-        `<p><b>${escapeText(title)}.</b> ${escapeText(says)}</p></li>`,
+        `<p><b>${escapeText(title)}.</b> ${escapeText(description)}</p></li>`,
     )
     .join("");

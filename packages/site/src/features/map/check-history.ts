@@ -80,7 +80,7 @@ const createUndecidedError = (reason: string): Error =>
 
 function checkTransactions(history: readonly ExampleOperation[], level: Isolation): HistoryVerdict {
   const result = checkIsolation(toTransactions(history), level);
-  if (result.verdict === "unknown") throw createUndecidedError(result.says);
+  if (result.verdict === "unknown") throw createUndecidedError(result.message);
   if (result.verdict === "violated") return { allowed: false, marked: [...history.keys()] };
   const events = result.order.map(({ transaction, steps }) => ({ operationIndex: transaction, steps }));
   return { allowed: true, explanations: [{ kind: "order", events }] };
@@ -122,7 +122,7 @@ function checkSingleSteps(
     causal: () => checkCausalMemory(operations),
     "one-writers-order": () => checkWritersOrder(operations, keyValueMap),
   }[model]();
-  if (result.verdict === "unknown") throw createUndecidedError(result.says);
+  if (result.verdict === "unknown") throw createUndecidedError(result.message);
   if (result.verdict === "violated") {
     const marked = result.contradiction.operations.map((index) => events[index]!.operationIndex);
     return { allowed: false, marked: [...new Set(marked)] };
@@ -142,7 +142,7 @@ function checkSingleSteps(
 
 function checkReplicas(history: readonly ExampleOperation[], guarantee: SessionGuarantee | undefined): HistoryVerdict {
   const result = checkSession(toTransactions(history), guarantee);
-  if (result.verdict === "unknown") throw createUndecidedError(result.says);
+  if (result.verdict === "unknown") throw createUndecidedError(result.message);
   if (result.verdict === "violated") return { allowed: false, marked: [...history.keys()] };
   const explanations = [...result.known].map(([reader, writes]): Explanation => ({
     kind: "copy",

@@ -3,7 +3,7 @@ import type { ModelId } from "./models.ts";
 
 /** A step in a history, with its plain-language description. */
 export interface ExampleStep extends Step {
-  readonly says: string;
+  readonly description: string;
 }
 
 /** One person's operation: a read, a write, or a transaction. */
@@ -38,14 +38,24 @@ export interface MapEdge {
   readonly aliases: readonly string[];
 }
 
-export const read = (key: string, value: Step["value"], says: string): ExampleStep => ({ f: "read", key, value, says });
-export const write = (key: string, value: Step["value"], says: string): ExampleStep => ({
+export const read = (key: string, value: Step["value"], description: string): ExampleStep => ({
+  f: "read",
+  key,
+  value,
+  description,
+});
+export const write = (key: string, value: Step["value"], description: string): ExampleStep => ({
   f: "write",
   key,
   value,
-  says,
+  description,
 });
-export const count = (key: string, value: number, says: string): ExampleStep => ({ f: "count", key, value, says });
+export const count = (key: string, value: number, description: string): ExampleStep => ({
+  f: "count",
+  key,
+  value,
+  description,
+});
 
 /** Creates a short operation. */
 export const operation = (who: string, from: number, ...steps: readonly ExampleStep[]): ExampleOperation => ({

@@ -46,7 +46,7 @@ export function drawHistory(
   const column = (width - gutter - edge) / people.length;
   const boxes = history.map((operation, index): Box => {
     const maxChars = Math.floor((column - 8 - 2 * padding) / charWidth);
-    const lines = formatSteps(operation).map((says) => wrap(says, maxChars));
+    const lines = formatSteps(operation).map((text) => wrap(text, maxChars));
     const height = getHeight(lines) + 2 * padding;
     return { operation, index, lane: people.indexOf(operation.who), lines, height };
   });
@@ -89,7 +89,7 @@ export function drawHistory(
 }
 
 const formatSteps = ({ steps, aborted = false }: ExampleOperation): readonly string[] => [
-  ...steps.map(({ says }) => says),
+  ...steps.map(({ description }) => description),
   ...(aborted ? [rollback] : []),
 ];
 

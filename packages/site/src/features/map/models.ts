@@ -2,18 +2,20 @@
 export type Availability = "unavailable" | "sticky available" | "totally available";
 
 /** The label below each model's name, and the legend text for its color. */
-export const availabilityLabels: Readonly<Record<Availability, { readonly mark: string; readonly says: string }>> = {
+export const availabilityLabels: Readonly<
+  Record<Availability, { readonly mark: string; readonly description: string }>
+> = {
   unavailable: {
     mark: "no",
-    says: "During a partition, no store can guarantee this and still serve every client.",
+    description: "During a partition, no store can guarantee this and still serve every client.",
   },
   "sticky available": {
     mark: "sticky",
-    says: "During a partition, a store can guarantee this and serve every client that sticks to one replica.",
+    description: "During a partition, a store can guarantee this and serve every client that sticks to one replica.",
   },
   "totally available": {
     mark: "yes",
-    says: "During a partition, a store can guarantee this and still serve every client.",
+    description: "During a partition, a store can guarantee this and still serve every client.",
   },
 };
 
@@ -22,7 +24,7 @@ export interface ConsistencyModel {
   /** The guarantee as a noun phrase, if the name isn't one. */
   readonly guarantee?: string;
   /** A one-sentence definition. */
-  readonly says: string;
+  readonly description: string;
   readonly availability: Availability;
   /** Whether the model covers transactions or single reads and writes. */
   readonly scope: "transactions" | "single";
@@ -36,7 +38,8 @@ export const models = {
   linearizable: {
     name: "linearizable",
     guarantee: "linearizable reads and writes",
-    says: "Each read and each write appears to take effect at a single instant between its request and its response.",
+    description:
+      "Each read and each write appears to take effect at a single instant between its request and its response.",
     availability: "unavailable",
     scope: "single",
     x: 450,
@@ -45,7 +48,7 @@ export const models = {
   sequential: {
     name: "sequential",
     guarantee: "sequential consistency",
-    says: "Everyone sees all changes in the same order, but some people see them later.",
+    description: "Everyone sees all changes in the same order, but some people see them later.",
     availability: "unavailable",
     scope: "single",
     x: 450,
@@ -54,7 +57,7 @@ export const models = {
   causal: {
     name: "causal",
     guarantee: "causal consistency",
-    says: "Nobody sees an effect before its cause. Concurrent writes may be seen in either order.",
+    description: "Nobody sees an effect before its cause. Concurrent writes may be seen in either order.",
     availability: "sticky available",
     scope: "single",
     x: 450,
@@ -62,7 +65,8 @@ export const models = {
   },
   "one-writers-order": {
     name: "PRAM",
-    says: "Everyone sees each writer’s changes in the order they were made. Also called FIFO consistency. It combines the next three.",
+    description:
+      "Everyone sees each writer’s changes in the order they were made. Also called FIFO consistency. It combines the next three.",
     availability: "sticky available",
     scope: "single",
     x: 352,
@@ -70,7 +74,7 @@ export const models = {
   },
   "read-your-writes": {
     name: "read your writes",
-    says: "Your reads reflect your earlier writes.",
+    description: "Your reads reflect your earlier writes.",
     availability: "sticky available",
     scope: "single",
     x: 83,
@@ -78,7 +82,7 @@ export const models = {
   },
   "monotonic-reads": {
     name: "monotonic reads",
-    says: "Once you’ve seen a write, later reads include it too.",
+    description: "Once you’ve seen a write, later reads include it too.",
     availability: "totally available",
     scope: "single",
     x: 225,
@@ -86,7 +90,7 @@ export const models = {
   },
   "monotonic-writes": {
     name: "monotonic writes",
-    says: "Your writes take effect in the order you made them.",
+    description: "Your writes take effect in the order you made them.",
     availability: "totally available",
     scope: "single",
     x: 367,
@@ -94,7 +98,7 @@ export const models = {
   },
   "writes-follow-reads": {
     name: "writes follow reads",
-    says: "Your reply arrives after the message it replies to.",
+    description: "Your reply arrives after the message it replies to.",
     availability: "totally available",
     scope: "single",
     x: 509,
@@ -103,7 +107,8 @@ export const models = {
   eventual: {
     name: "eventual",
     guarantee: "eventual consistency",
-    says: "When writes stop, all replicas eventually agree. Until then, a read may return anything that was ever written.",
+    description:
+      "When writes stop, all replicas eventually agree. Until then, a read may return anything that was ever written.",
     availability: "totally available",
     scope: "single",
     x: 296,
@@ -112,7 +117,7 @@ export const models = {
   "strict-serializable": {
     name: "strict serializable",
     guarantee: "strictly serializable transactions",
-    says: "Transactions appear to run one at a time, each between its request and its response.",
+    description: "Transactions appear to run one at a time, each between its request and its response.",
     availability: "unavailable",
     scope: "transactions",
     x: 296,
@@ -121,7 +126,7 @@ export const models = {
   serializable: {
     name: "serializable",
     guarantee: "serializable transactions",
-    says: "Transactions appear to run one at a time, in some order.",
+    description: "Transactions appear to run one at a time, in some order.",
     availability: "unavailable",
     scope: "transactions",
     x: 154,
@@ -129,7 +134,8 @@ export const models = {
   },
   "snapshot-isolation": {
     name: "snapshot isolation",
-    says: "A transaction reads a snapshot taken when it started. If two concurrent transactions write the same row, one aborts.",
+    description:
+      "A transaction reads a snapshot taken when it started. If two concurrent transactions write the same row, one aborts.",
     availability: "unavailable",
     scope: "transactions",
     x: 83,
@@ -137,7 +143,7 @@ export const models = {
   },
   "repeatable-read": {
     name: "repeatable read",
-    says: "Rows that a transaction has read don’t change until it ends. New rows may appear.",
+    description: "Rows that a transaction has read don’t change until it ends. New rows may appear.",
     availability: "unavailable",
     scope: "transactions",
     x: 225,
@@ -145,7 +151,7 @@ export const models = {
   },
   "read-committed": {
     name: "read committed",
-    says: "Nobody sees uncommitted data.",
+    description: "Nobody sees uncommitted data.",
     availability: "totally available",
     scope: "transactions",
     x: 154,
@@ -153,7 +159,7 @@ export const models = {
   },
   "read-uncommitted": {
     name: "read uncommitted",
-    says: "Transactions don’t overwrite each other’s uncommitted writes, but reads may see them.",
+    description: "Transactions don’t overwrite each other’s uncommitted writes, but reads may see them.",
     availability: "totally available",
     scope: "transactions",
     x: 154,

@@ -35,7 +35,7 @@ const getGuarantee = (id: ModelId): string => {
 };
 
 function renderModel(id: ModelId, outgoing: readonly MapEdge[]): string {
-  const { name, says, availability }: ConsistencyModel = models[id];
+  const { name, description, availability }: ConsistencyModel = models[id];
   const providers = products
     .filter(({ model }) => model === id)
     .map(({ product, setting, isDefault }) => `${product}, ${setting}${isDefault === true ? " (default)" : ""}`);
@@ -58,8 +58,8 @@ function renderModel(id: ModelId, outgoing: readonly MapEdge[]): string {
     items.length === 0 ? "" : `<ul class="${kind}">${items.join("")}</ul>`;
   return `<section class="map-item map-details ${availabilityLabels[availability].mark}" id="${id}" tabindex="-1">
 <h3>${escapeText(capitalize(name))}</h3>
-<p class="map-description">${escapeText(says)}</p>
-<p class="map-availability">${escapeText(availabilityLabels[availability].says)}</p>
+<p class="map-description">${escapeText(description)}</p>
+<p class="map-availability">${escapeText(availabilityLabels[availability].description)}</p>
 ${providedBy}${list("map-anomalies", anomalyLinks)}${list("map-weaker", weakerLinks)}
 </section>`;
 }
@@ -154,7 +154,7 @@ function renderExplanation({ of, kind, events }: Explanation, history: readonly 
         : `An order for ${owner}:`;
   const items = events.map(({ operationIndex, steps }) => {
     const { who, steps: all } = history[operationIndex]!;
-    const description = steps.length === 0 ? rollback : steps.map((step) => all[step]!.says).join(", ");
+    const description = steps.length === 0 ? rollback : steps.map((step) => all[step]!.description).join(", ");
     return `<li>${escapeText(`${getName(who)} ${description}`)}</li>`;
   });
   const list = items.length === 0 ? "<p>nothing yet</p>" : `<ol>${items.join("")}</ol>`;

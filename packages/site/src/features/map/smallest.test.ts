@@ -23,7 +23,7 @@ function* generateHistories(size: number): Generator<readonly ExampleOperation[]
     let candidates: readonly (readonly ExampleStep[])[] = [[]];
     for (const [index, { f, key }] of plan.entries()) {
       const values = f === "write" ? [index + 1] : listReadableValues(key);
-      candidates = candidates.flatMap((steps) => values.map((value) => [...steps, { f, key, value, says: "" }]));
+      candidates = candidates.flatMap((steps) => values.map((value) => [...steps, { f, key, value, description: "" }]));
     }
     for (const steps of candidates) {
       const operations = steps.map((step, index): ExampleOperation => {

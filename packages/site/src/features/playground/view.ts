@@ -87,8 +87,8 @@ function renderNotices({ editor: { model, problems }, notice, applied }: Session
   const items = problems
     .slice(0, maxShownProblems)
     .map(
-      ({ line, says, hint }) =>
-        markup`<p><button type="button" class="pg-link" data-action="go-to-line" data-line="${line}">Line ${line}</button>: ${says} ${hint}</p>`,
+      ({ line, message, hint }) =>
+        markup`<p><button type="button" class="pg-link" data-action="go-to-line" data-line="${line}">Line ${line}</button>: ${message} ${hint}</p>`,
     );
   show("problems", [
     items,

@@ -78,7 +78,7 @@ class ReadinessReview extends HTMLElement {
     const values = readFormValues(form);
     return [...form.querySelectorAll("legend")].map((legend, index) => {
       const getValue = (part = ""): string => values[`line-${index + 1}${part}`] ?? "";
-      return { says: legend.textContent, answer: getValue(), note: getValue("-note"), day: getValue("-day") };
+      return { description: legend.textContent, answer: getValue(), note: getValue("-note"), day: getValue("-day") };
     });
   }
 

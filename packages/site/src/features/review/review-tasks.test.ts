@@ -3,10 +3,10 @@ import { formatReviewTasks } from "./review-tasks.ts";
 
 test("copies a review as tasks, checking only the answered items that are no longer open", () => {
   const text = formatReviewTasks(" shop\n", "2026-12-21", [
-    { says: "One owner.", answer: "yes", note: "Team Checkout", day: "2026-12-01" },
-    { says: "An on-call rotation.", answer: "no", note: "Ana", day: "2027-01-10" },
-    { says: "A backup restored.", answer: "none", note: "It has no data", day: "" },
-    { says: "A runbook.", answer: "", note: "", day: "" },
+    { description: "One owner.", answer: "yes", note: "Team Checkout", day: "2026-12-01" },
+    { description: "An on-call rotation.", answer: "no", note: "Ana", day: "2027-01-10" },
+    { description: "A backup restored.", answer: "none", note: "It has no data", day: "" },
+    { description: "A runbook.", answer: "", note: "", day: "" },
   ]);
   expect(text).toBe(`# Production readiness review, shop, 2026-12-21
 

@@ -4,5 +4,5 @@ export interface KeywordResult {
   readonly typed: readonly string[];
   readonly title: string;
   readonly url: string;
-  readonly says: string;
+  readonly description: string;
 }

@@ -22,7 +22,7 @@ export class Controls {
   /** @param onRun Called when the reader requests a run. */
   constructor(system: SystemData, onRun: () => void) {
     this.#system = system;
-    const mutants = system.mutants.map(({ id, says }) => make("option", { value: id, title: says }, id));
+    const mutants = system.mutants.map(({ id, description }) => make("option", { value: id, title: description }, id));
     this.#mutant = make("select", {}, make("option", { value: "" }, "the correct system"), ...mutants);
     this.#comparison = make(
       "select",
@@ -66,8 +66,8 @@ export class Controls {
     const withLabel = (text: string, field: HTMLElement): HTMLElement =>
       make("label", { class: "wb-field" }, `${text} `, field);
     const { nodes, clients, operations, seed } = this.#numbers;
-    const { says } = this.#system.sizes.nodes;
-    if (says !== undefined) nodes.setAttribute("aria-describedby", nodesHint);
+    const { description } = this.#system.sizes.nodes;
+    if (description !== undefined) nodes.setAttribute("aria-describedby", nodesHint);
     const next = makeButton("Next seed", () => {
       seed.value = String((Number(seed.value) + 1) % (maxSeed + 1));
       onRun();
@@ -86,7 +86,7 @@ export class Controls {
       withLabel("operations", operations),
       withLabel("seed", seed),
       make("div", { class: "wb-actions" }, this.#run, next, random),
-      ...(says === undefined ? [] : [make("p", { class: "wb-hint", id: nodesHint }, says)]),
+      ...(description === undefined ? [] : [make("p", { class: "wb-hint", id: nodesHint }, description)]),
       this.#error,
     );
     this.element.addEventListener("submit", (event) => {

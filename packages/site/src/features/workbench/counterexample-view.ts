@@ -127,8 +127,10 @@ function formatEventCount({ events, replays, complete, timeline }: Counterexampl
 
 /** Renders the timeline, why each part is needed, and how the correct system behaves. */
 function renderTimeline({ lines, needed, control }: Timeline): HTMLElement[] {
-  const events = lines.map(({ time, where, says }) => make("li", {}, `${milliseconds(time)}, ${where} ${says}`));
-  const reasons = needed.map((says) => make("li", {}, says));
+  const events = lines.map(({ time, where, description }) =>
+    make("li", {}, `${milliseconds(time)}, ${where} ${description}`),
+  );
+  const reasons = needed.map((description) => make("li", {}, description));
   return [
     make("ol", { class: "wb-timeline" }, ...events),
     ...(reasons.length === 0 ? [] : [make("h4", {}, "Why each part is needed"), make("ul", {}, ...reasons)]),

@@ -13,7 +13,7 @@ const stubResponse = (body: object, status = 200): void =>
 
 it("reads a system's run from its thread, or explains why it can't", async () => {
   expect([fragment, "#run=abc", "#thread=x"].map(isThreadLink)).toEqual([true, false, false]);
-  const counterexample = { format: "fieldbook counterexample 1", system: "raft" };
+  const counterexample = { format: "fieldbook counterexample 2", system: "raft" };
   stubResponse({ thread: { run: { counterexample } } });
   expect(JSON.parse(await fetchPostedRun(fragment))).toEqual(counterexample);
   stubResponse({ thread: { run: null } });

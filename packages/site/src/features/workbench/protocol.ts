@@ -7,7 +7,7 @@ export interface RunView {
   readonly title: string;
   readonly verdict: "holds" | "violated" | "unknown";
   readonly property: string;
-  readonly says: string;
+  readonly message: string;
   readonly traceHash: string;
   readonly events: number;
   /** The time from the end of the faults to convergence in µs, or `undefined` if it didn't converge. */
@@ -80,7 +80,7 @@ export type WorkerResponse =
       readonly edit?: EditEffect;
     }
   | { readonly kind: "tally"; readonly tally: SystemTally; readonly sometimes: readonly string[] }
-  | { readonly kind: "progress"; readonly says: string }
+  | { readonly kind: "progress"; readonly message: string }
   | {
       readonly kind: "counterexample";
       readonly counterexample: CounterexampleData;

@@ -45,7 +45,7 @@ function renderExports(run: RunView, { formats, save }: ExportOptions): HTMLElem
       "li",
       {},
       makeButton(format.name, () => save(run, format)),
-      ` ${format.says}`,
+      ` ${format.description}`,
     ),
   );
   const summary = make("summary", {}, "Export this run for another tool");
@@ -69,10 +69,10 @@ export function renderRun(
   exportOptions: ExportOptions,
   listedCount = 0,
 ): HTMLElement {
-  const { title, verdict, property, says, traceHash, events, recovery } = run;
+  const { title, verdict, property, message, traceHash, events, recovery } = run;
   const eventCount =
     listedCount === 0 ? `${count(events)} events.` : `${count(events)} events in total; ${count(listedCount)} matter.`;
-  const summary = verdict === "holds" ? "every property holds in this run." : `${property}. ${says}`;
+  const summary = verdict === "holds" ? "every property holds in this run." : `${property}. ${message}`;
   const recovered = recovery === undefined ? "" : ` It recovered ${milliseconds(recovery)} after the last fault.`;
   const coverage = run.marks.length === 0 ? "" : ` Coverage: ${run.marks.join("; ")}.`;
   return make(
@@ -182,12 +182,12 @@ export function showTally(
 ): void {
   const verdict = tally.violated > 0 ? "violated" : tally.unknown > 0 ? "unknown" : "holds";
   const verdictCount = verdict === "holds" ? tally.runs : tally[verdict];
-  const violations = tally.violations.map(({ seed, property, says }) =>
+  const violations = tally.violations.map(({ seed, property, message }) =>
     make(
       "li",
       {},
       makeButton(`Seed ${seed}`, () => open(seed)),
-      ` ${property}. ${says}`,
+      ` ${property}. ${message}`,
     ),
   );
   const labels = [...new Set([...sometimes, ...Object.keys(tally.marks).toSorted()])];

@@ -25,7 +25,12 @@ export interface RunSetup {
 
 /** A system's size limits. */
 export interface Sizes {
-  readonly nodes: { readonly default: number; readonly min: number; readonly max: number; readonly says?: string };
+  readonly nodes: {
+    readonly default: number;
+    readonly min: number;
+    readonly max: number;
+    readonly description?: string;
+  };
   readonly clients: number;
   readonly operations: number;
   readonly mutants: readonly string[];

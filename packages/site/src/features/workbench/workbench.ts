@@ -226,7 +226,7 @@ class Workbench {
   }
 
   #onCounterexample(response: WorkerResponse, { counterexampleView }: Views): void {
-    if (response.kind === "progress") this.#status.textContent = response.says;
+    if (response.kind === "progress") this.#status.textContent = response.message;
     if (response.kind !== "counterexample") return;
     const { events, replayed } = response.counterexample;
     counterexampleView.show(response.counterexample);

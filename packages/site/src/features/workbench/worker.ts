@@ -110,13 +110,13 @@ function computeEditEffect(system: System, before: RunSetup, result: SystemRun):
 }
 
 function toRunView(system: System, result: SystemRun): RunView {
-  const { plan, run: engineRun, verdict, property, says } = result;
+  const { plan, run: engineRun, verdict, property, message } = result;
   const recovery = engineRun.recovered?.reached === true ? engineRun.recovered.at : undefined;
   return {
     title: plan.mutant === undefined ? system.title : `${system.title}, mutant ${plan.mutant}`,
     verdict,
     property,
-    says,
+    message,
     traceHash: engineRun.traceHash,
     events: engineRun.events,
     recovery,
@@ -150,7 +150,7 @@ function shrinkRun(setup: RunSetup, code: string, tryOtherSeeds: boolean): void 
     return send({ kind: "rejected", message: "Nothing to shrink: this run violates no property." });
   }
   const onProgress = (replays: number, events: number): void =>
-    send({ kind: "progress", says: `${replays} replays, ${events} events remaining` });
+    send({ kind: "progress", message: `${replays} replays, ${events} events remaining` });
   const shrunk = tryOtherSeeds
     ? shrinkSmallest(system, toSettings(setup), result, { budget })
     : shrink(system, result, { budget, onProgress });
@@ -199,8 +199,8 @@ function open(id: string, file: string, code: string): void {
     return send({ kind: "rejected", message });
   }
   const system = findSystem(id);
-  const { result, says } = replayCounterexample(system, counterexample, code);
-  send({ kind: "counterexample", counterexample: { ...describeRun(system, result, file), replayed: says } });
+  const { result, message: text } = replayCounterexample(system, counterexample, code);
+  send({ kind: "counterexample", counterexample: { ...describeRun(system, result, file), replayed: text } });
 }
 
 /** Builds a run's display data, with a timeline if it fails. */

@@ -35,7 +35,7 @@ export function checkWeb(
   listed: readonly string[],
   kinds: readonly FactKind[] = ["probe", "limit", "copies"],
 ) {
-  const items = kinds.map((id): Item => ({ id, says: id, evidence: id, shownBy: id }));
+  const items = kinds.map((id): Item => ({ id, description: id, evidence: id, shownBy: id }));
   writeFileSync(join(dir, "fieldbook.yaml"), JSON.stringify({ title: "A", services: { web: null }, files: listed }));
   const read = readReadinessDir(dir, items, { checks: new Map(), claims: new Map() }, undefined);
   const findings: readonly ItemResult[] = checkServices(read.declaration, read.evidence, Date.UTC(2027, 0))[0]!

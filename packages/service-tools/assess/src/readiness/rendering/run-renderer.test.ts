@@ -69,7 +69,7 @@ describe("a chart", () => {
     for (const others of [[], ["web.yaml"]]) {
       const { results, warnings, findings } = checkWeb(dir, ["chart/Chart.yaml", ...others]);
       expect([results, warnings]).toEqual(["unknown unknown unknown", expect.stringContaining(reason)]);
-      expect(findings[0]!.says).toContain("list rendered manifests instead, from helm template");
+      expect(findings[0]!.message).toContain("list rendered manifests instead, from helm template");
     }
   });
 
@@ -79,7 +79,7 @@ describe("a chart", () => {
     const dir = createDir({ ...chart, "alerts.yaml": alerts });
     expect(checkWeb(dir, ["alerts.yaml"], ["alert"]).results).toBe("passed");
     expect(checkWeb(dir, ["alerts.yaml", "chart/Chart.yaml"], ["alert"]).findings).toMatchObject([
-      { result: "unknown", says: expect.stringContaining("list rendered manifests") as string },
+      { result: "unknown", message: expect.stringContaining("list rendered manifests") as string },
     ]);
   });
 

@@ -61,7 +61,7 @@ export const log: RecordsModel = {
   },
 };
 
-const createUnknownVerdict = (says: string): RecordsVerdict => ({ verdict: "unknown", says });
+const createUnknownVerdict = (message: string): RecordsVerdict => ({ verdict: "unknown", message });
 
 function passIfChecked(index: LogIndex): RecordsVerdict {
   if (index.polls.length === 0) return createUnknownVerdict("Nothing to check: no poll returned a record.");

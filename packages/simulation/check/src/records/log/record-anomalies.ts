@@ -75,10 +75,10 @@ export function findUnseen(log: LogIndex): RecordsVerdict | undefined {
   const [first, ...rest] = findUnpolledSends(log);
   if (first === undefined) return undefined;
   const others = rest.length === 0 ? "" : ` The same goes for ${grouped(rest.length)} more.`;
-  const says =
+  const message =
     `${describeSend(log, first)}, but no consumer polled it, so it may be lost.${others} ` +
     "Jepsen reports this as the error “unseen.” End the test by polling every key until it catches up.";
-  return { verdict: "unknown", says };
+  return { verdict: "unknown", message };
 }
 
 /** Finds operations that each polled a record from the next one, or that polled a record before it was sent. */

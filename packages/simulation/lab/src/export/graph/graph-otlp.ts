@@ -84,7 +84,12 @@ function toOtlpSpan(run: GraphRun, span: GraphSpan, { startTime, hideIncidents }
     attributes: listAttributes(span),
     ...(events.length === 0
       ? {}
-      : { events: events.map(({ at, says }) => ({ timeUnixNano: toNanoseconds(at, startTime), name: says })) }),
+      : {
+          events: events.map(({ at, description }) => ({
+            timeUnixNano: toNanoseconds(at, startTime),
+            name: description,
+          })),
+        }),
     ...(failure === undefined ? {} : { status: { code: statusCodes.error, message: failure } }),
   };
 }

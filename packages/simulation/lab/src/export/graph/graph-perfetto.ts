@@ -44,7 +44,15 @@ export function formatGraphPerfetto(run: GraphRun): string {
 }
 
 const buildInstantEvents = (run: GraphRun): readonly TraceEvent[] =>
-  run.events.map(({ at, kind, says }) => ({ ph: "i", name: says, cat: kind, pid: runProcess, tid: 1, ts: at, s: "g" }));
+  run.events.map(({ at, kind, description }) => ({
+    ph: "i",
+    name: description,
+    cat: kind,
+    pid: runProcess,
+    tid: 1,
+    ts: at,
+    s: "g",
+  }));
 
 /** Spans are asynchronous, because a service handles overlapping requests. */
 function buildSpanEvents(span: Span, processes: ReadonlyMap<string, number>): readonly TraceEvent[] {

@@ -9,25 +9,25 @@ import { formatGraphPerfetto } from "./graph-perfetto.ts";
 export interface GraphExportFormat {
   readonly id: string;
   /** The tool that opens it, and what it shows. */
-  readonly says: string;
+  readonly description: string;
   readonly write: (run: GraphRun, options?: GraphExportOptions) => string;
 }
 
 export const graphExportFormats: readonly GraphExportFormat[] = [
   {
     id: "openmetrics",
-    says: "Timestamped counters, gauges, and histograms. For promtool tsdb create-blocks-from openmetrics.",
+    description: "Timestamped counters, gauges, and histograms. For promtool tsdb create-blocks-from openmetrics.",
     write: (run) => openMetrics(run),
   },
   {
     id: "otlp",
-    says: "Traces of sampled requests. Upload the file on Jaeger's Search page.",
+    description: "Traces of sampled requests. Upload the file on Jaeger's Search page.",
     write: formatGraphTraces,
   },
-  { id: "otlp-metrics", says: "OpenTelemetry metrics, for a collector.", write: formatGraphMetrics },
+  { id: "otlp-metrics", description: "OpenTelemetry metrics, for a collector.", write: formatGraphMetrics },
   {
     id: "perfetto",
-    says: "A timeline of per-service counters and sampled request spans. Opens in ui.perfetto.dev.",
+    description: "A timeline of per-service counters and sampled request spans. Opens in ui.perfetto.dev.",
     write: formatGraphPerfetto,
   },
 ];

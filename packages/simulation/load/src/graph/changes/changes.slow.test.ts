@@ -37,7 +37,7 @@ describe("an autoscaler", () => {
       ),
     );
     expect(run.services["shop"]!.use.instances.at(-1)).toBeGreaterThanOrEqual(8);
-    expect(run.events.filter(({ kind }) => kind === "scaling").map(({ says }) => says)[0]).toMatch(
+    expect(run.events.filter(({ kind }) => kind === "scaling").map(({ description }) => description)[0]).toMatch(
       /^shop scales out from 2 to/,
     );
     const { successes, requests } = run.sources["users"]!.series;
@@ -53,7 +53,7 @@ describe("an incident", () => {
     const [baselineBefore, baselineDuring, baselineAfter] = faultFree.sources["users"]!.series.requests;
     expect([before, after]).toEqual([baselineBefore, baselineAfter]);
     expect(during! / baselineDuring!).toBeCloseTo(3, 0);
-    expect(run.events.map(({ says }) => says)).toEqual([
+    expect(run.events.map(({ description }) => description)).toEqual([
       "users sends 3 times its usual traffic.",
       "Ended: users sends 3 times its usual traffic.",
     ]);
@@ -104,7 +104,7 @@ describe("an incident", () => {
     [{ kind: "slow", factor: 0.02 }, "shop is 50 times as fast."],
   ] as const)("describes %j on two instances", (incident, expected) => {
     const run = withIncident({ ...incident, service: "shop", ...from10To20 }, { instances: 2 });
-    expect(run.events.find(({ kind }) => kind === "incident")!.says).toBe(expected);
+    expect(run.events.find(({ kind }) => kind === "incident")!.description).toBe(expected);
   });
 
   it("fails every request when all instances are down", () => {
@@ -266,7 +266,9 @@ describe("a rollout", () => {
 
   it("reaches every instance in waves without causing errors", () => {
     const run = runRollout({});
-    expect(run.events.filter(({ kind }) => kind === "rollout").map(({ at, says }) => [at / 1e6, says])).toEqual([
+    expect(
+      run.events.filter(({ kind }) => kind === "rollout").map(({ at, description }) => [at / 1e6, description]),
+    ).toEqual([
       [10, "Wave 1: the new version reaches 1 of 10 instances of shop."],
       [20, "Wave 2: the new version reaches 5 of 10 instances of shop."],
       [30, "Wave 3: the new version reaches 10 of 10 instances of shop."],
@@ -314,7 +316,7 @@ describe("a rollout", () => {
     const run = runRollout({ defect: { errorShare: 0.5 }, gate: { errorShare: 0.05, minimum: 50, rollBack: true } });
     const messages = run.events.filter(({ kind }) => kind === "rollout");
     expect(messages).toHaveLength(2);
-    expect(messages[1]!.says).toContain("halted and rolled back");
+    expect(messages[1]!.description).toContain("halted and rolled back");
     expect(messages[1]!.at).toBeLessThan(seconds(20));
     const { failures } = run.sources["users"]!.series;
     expect(failures.slice(25 * 5).every((value) => value === 0)).toBe(true);

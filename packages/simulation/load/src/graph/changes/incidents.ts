@@ -54,7 +54,7 @@ export class IncidentRun {
     this.#effect = createEffect(incident, id, context);
     const when = "when" in incident ? incident.when : undefined;
     const description = this.#effect.description + (when === undefined ? "" : `, where ${describeCondition(when)}`);
-    this.#description = incident.says === undefined ? description : `${description} (${incident.says})`;
+    this.#description = incident.description === undefined ? description : `${description} (${incident.description})`;
   }
 
   schedule(scheduleAt: Scheduler): void {

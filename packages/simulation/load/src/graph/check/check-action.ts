@@ -18,7 +18,7 @@ export function checkAction(
   const problems = [...problemsOfAction(action, graph, otherActions)];
   if (action.at < now) {
     const message = `The action starts at ${action.at} µs, but the run is already at ${now} µs.`;
-    problems.push({ path: "action.at", says: message, hint: "Start it now or later." });
+    problems.push({ path: "action.at", message, hint: "Start it now or later." });
   }
   if (problems.length > 0) throw new GraphError(problems);
 }
@@ -51,7 +51,7 @@ export function problemsOfAction(
     case "scale-on": {
       if (graph.services[action.service]?.autoscaling !== undefined) return [];
       const message = `There's no autoscaled service named "${action.service}".`;
-      return [{ path: "action.service", says: message, hint: "Name a service that has autoscaling." }];
+      return [{ path: "action.service", message, hint: "Name a service that has autoscaling." }];
     }
     case "drain":
     case "shed":
@@ -72,7 +72,7 @@ function findFractionProblems(action: Exclude<Control, { readonly kind: "scale-o
   if (action.kind === "drain") return [];
   const [key, fraction = 0] = action.kind === "shed" ? ["share", action.share] : ["budget", action.budget];
   if (fraction >= 0 && fraction <= 1) return [];
-  return [{ path: `action.${key}`, says: `${fraction} isn't a fraction.`, hint: "Use a number from 0 to 1." }];
+  return [{ path: `action.${key}`, message: `${fraction} isn't a fraction.`, hint: "Use a number from 0 to 1." }];
 }
 
 /** The action is first in its list. The others are checked separately. */
@@ -87,6 +87,6 @@ const isEndable = (incident: NonNullable<ServiceGraph["incidents"]>[number] | un
 
 const createNotFoundProblem = (kind: "incident" | "rollout", index: number): GraphProblem => ({
   path: `action.${kind}`,
-  says: `An action can't end ${kind} ${index}.`,
+  message: `An action can't end ${kind} ${index}.`,
   hint: "Traffic and speed incidents can't be ended. Use the zero-based index of another one.",
 });

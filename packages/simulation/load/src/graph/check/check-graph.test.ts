@@ -7,7 +7,7 @@ import { simulateGraph } from "../simulate-graph.ts";
 import { checkGraph } from "./check-graph.ts";
 
 const listMessages = (graph: ServiceGraph): readonly string[] =>
-  checkGraph(graph).map(({ path, says, hint }) => `${path}: ${says} ${hint}`);
+  checkGraph(graph).map(({ path, message, hint }) => `${path}: ${message} ${hint}`);
 
 const callTo = (to: string): Step => ({ kind: "call", call: { to } });
 

@@ -27,7 +27,7 @@ function check(input: ServiceGraph): CheckResult {
   });
   const graph = schema.read(toYamlTree(input), "", context);
   if (graph !== undefined && context.problems.length === 0) checkGraphStructure(graph, context);
-  const problems = context.problems.map(({ path, says: message, hint }) => ({ path, says: message, hint }));
+  const problems = context.problems.map(({ path, message, hint }) => ({ path, message, hint }));
   return { graph: problems.length === 0 ? graph : undefined, problems };
 }
 

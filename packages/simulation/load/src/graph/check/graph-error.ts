@@ -4,7 +4,7 @@ import { UserError } from "@fieldbook/kernel";
 export interface GraphProblem {
   /** A path such as "services.shop.steps[1].call.to". */
   readonly path: string;
-  readonly says: string;
+  readonly message: string;
   readonly hint: string;
 }
 
@@ -14,7 +14,7 @@ export class GraphError extends UserError {
   readonly problems: readonly GraphProblem[];
 
   constructor(problems: readonly GraphProblem[]) {
-    super(problems.map(({ path, says, hint }) => `${path}: ${says} ${hint}`).join("\n"));
+    super(problems.map(({ path, message, hint }) => `${path}: ${message} ${hint}`).join("\n"));
     this.problems = problems;
   }
 }

@@ -298,7 +298,7 @@ describe("balancing", () => {
       },
     );
     const failing = simulateGraph(graph, 1).events.filter(({ kind }) => kind === "failure");
-    expect(new Set(failing.map(({ says }) => says)).size).toBe(2);
+    expect(new Set(failing.map(({ description }) => description)).size).toBe(2);
   });
 });
 

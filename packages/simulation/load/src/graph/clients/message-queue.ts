@@ -65,9 +65,9 @@ export class MessageQueue {
       return false;
     }
     if (this.#backlog.size >= maxBacklog) {
-      const says = `The backlog for ${this.#site.to.name} reached the limit of ${maxBacklog} messages.`;
+      const text = `The backlog for ${this.#site.to.name} reached the limit of ${maxBacklog} messages.`;
       throw new GraphError([
-        { path: `${this.#site.path}.async`, says, hint: "Add consumers, set `bound`, or shorten `duration`." },
+        { path: `${this.#site.path}.async`, message: text, hint: "Add consumers, set `bound`, or shorten `duration`." },
       ]);
     }
     // The request's deadline doesn't apply, because its sender isn't waiting.

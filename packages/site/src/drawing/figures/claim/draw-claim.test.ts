@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { SweepDrawing, TimeDrawing } from "./claim-drawing.ts";
 import { drawClaim, findAxisMax } from "./draw-claim.ts";
 
-const canvas = { width: 660, id: "figure", says: "What it shows.", tones: ["bad", "ok"] } as const;
+const canvas = { width: 660, id: "figure", description: "What it shows.", tones: ["bad", "ok"] } as const;
 
 /** Returns an attribute of the first element with this class. */
 function getAttribute(svg: string, className: string, name: string): string {

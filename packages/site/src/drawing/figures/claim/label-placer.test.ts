@@ -35,7 +35,7 @@ it("no line crosses a label in the handbook's figures at phone width", () => {
   });
   expect(drawings.length).toBeGreaterThan(0);
   const crossed = drawings.flatMap(({ id, drawing }) =>
-    findCrossedLabels(drawClaim(drawing, { width: 340, id, says: "", tones: ["bad", "ok"] })).map(
+    findCrossedLabels(drawClaim(drawing, { width: 340, id, description: "", tones: ["bad", "ok"] })).map(
       (label) => `${id}: ${label}`,
     ),
   );
