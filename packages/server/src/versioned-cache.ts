@@ -1,21 +1,20 @@
+import { LRUCache } from "lru-cache";
+
 interface Entry<Value> {
   readonly version: string | number;
   readonly value: Value;
-  readonly size: number;
 }
 
 /** The estimated size of an entry, excluding its content. */
 const overhead = 200;
 
-/** A size-bounded cache that evicts the oldest entry. An entry is stale if its version differs. */
+/** A size-bounded cache that evicts the least recently used entry. An entry is stale if its version differs. */
 export class VersionedCache<Value> {
-  readonly #maxSize: number;
-  readonly #cache = new Map<string, Entry<Value>>();
-  #size = 0;
+  readonly #cache: LRUCache<string, Entry<Value>>;
 
   /** @param max The size limit, in the same unit as the entries' lengths. */
   constructor(max: number) {
-    this.#maxSize = max;
+    this.#cache = new LRUCache({ maxSize: max });
   }
 
   get(key: string, version: string | number): Value | undefined {
@@ -24,18 +23,10 @@ export class VersionedCache<Value> {
   }
 
   set(key: string, version: string | number, value: Value, length: number): void {
-    this.delete(key);
-    const size = length + overhead;
-    this.#cache.set(key, { version, value, size });
-    this.#size += size;
-    for (const oldest of this.#cache.keys()) {
-      if (this.#size <= this.#maxSize) break;
-      this.delete(oldest);
-    }
+    this.#cache.set(key, { version, value }, { size: length + overhead });
   }
 
   delete(key: string): void {
-    this.#size -= this.#cache.get(key)?.size ?? 0;
     this.#cache.delete(key);
   }
 }

@@ -1,27 +1,19 @@
+import { diffArrays } from "diff";
+
 /** A run of unchanged, removed, or added text. */
 export interface DiffPart {
   readonly kind: "same" | "removed" | "added";
   readonly text: string;
 }
 
-/** Above this table size, the differing middle is shown as one replacement. Sentences are far below the limit. */
-const maxCells = 4_000_000;
+/**
+ * A diff takes time in proportion to the number of tokens times the number of edits, and anyone who can comment
+ * chooses both. Past either limit, the differing middle is shown as one replacement. Replacing a word is two edits.
+ */
+const maxEdits = 1_000;
+const maxComparisons = 10_000_000;
 
 const tokenize = (text: string): readonly string[] => text.match(/\s+|[\p{L}\p{N}]+|[^\s\p{L}\p{N}]/gu) ?? [];
-
-/** Builds the row-major table of longest common subsequence lengths for all pairs of suffixes. */
-function buildLcsTable(before: readonly string[], after: readonly string[]): Uint32Array {
-  const width = after.length + 1;
-  const table = new Uint32Array((before.length + 1) * width);
-  for (let row = before.length - 1; row >= 0; row -= 1) {
-    for (let column = after.length - 1; column >= 0; column -= 1) {
-      const at = row * width + column;
-      table[at] =
-        before[row] === after[column] ? table[at + width + 1]! + 1 : Math.max(table[at + width]!, table[at + 1]!);
-    }
-  }
-  return table;
-}
 
 /** Collects diff parts, merging adjacent parts of the same kind. */
 class Parts {
@@ -35,31 +27,16 @@ class Parts {
   }
 }
 
-function diffMiddle(before: readonly string[], after: readonly string[], parts: Parts): void {
-  if (before.length * after.length > maxCells) {
+function diffMiddle(before: string[], after: string[], parts: Parts): void {
+  const maxEditLength = Math.min(maxEdits, maxComparisons / (before.length + after.length));
+  const changes = diffArrays(before, after, { maxEditLength });
+  if (changes === undefined) {
     parts.add("removed", before.join(""));
     parts.add("added", after.join(""));
     return;
   }
-  const table = buildLcsTable(before, after);
-  const width = after.length + 1;
-  let row = 0;
-  let column = 0;
-  while (row < before.length && column < after.length) {
-    if (before[row] === after[column]) {
-      parts.add("same", before[row]!);
-      row += 1;
-      column += 1;
-    } else if (table[(row + 1) * width + column]! >= table[row * width + column + 1]!) {
-      parts.add("removed", before[row]!);
-      row += 1;
-    } else {
-      parts.add("added", after[column]!);
-      column += 1;
-    }
-  }
-  parts.add("removed", before.slice(row).join(""));
-  parts.add("added", after.slice(column).join(""));
+  for (const { added, removed, value } of changes)
+    parts.add(added ? "added" : removed ? "removed" : "same", value.join(""));
 }
 
 /** Merges changes separated only by whitespace, so a rewritten sentence isn't interleaved with the old one. */

@@ -1,4 +1,5 @@
 /** The images and attachments that an edition's pages use. */
+import { lookup } from "mime-types";
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -12,22 +13,15 @@ export const sizeLimits = { page: megabyte, svg: 2 * megabyte, file: 10 * megaby
 
 export const describeLimit = (bytes: number): string => `${bytes / megabyte} MB`;
 
-const imageTypes = new Map([
-  [".avif", "image/avif"],
-  [".gif", "image/gif"],
-  [".jpeg", "image/jpeg"],
-  [".jpg", "image/jpeg"],
-  [".png", "image/png"],
-  [".svg", "image/svg+xml"],
-  [".webp", "image/webp"],
-]);
+const imageExtension = /^\.(?:avif|gif|jpe?g|png|svg|webp)$/;
 
 /** The types that a browser displays or downloads without running anything on the site's origin. */
 const inertExtension = /^\.(?:avif|gif|jpe?g|png|webp|pdf|zip|gz|tgz|docx|xlsx|pptx|mp4|webm|txt)$/;
 
 const getExtension = (file: string): string => posix.extname(file).toLowerCase();
 
-const getImageType = (file: string): string | undefined => imageTypes.get(getExtension(file));
+const getImageType = (file: string): string | undefined =>
+  (imageExtension.test(getExtension(file)) && lookup(file)) || undefined;
 
 /** Returns an image file as a `data:` URL. */
 export const readAsDataUrl = (path: string): string =>

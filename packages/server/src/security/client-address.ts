@@ -1,3 +1,4 @@
+import ipaddr from "ipaddr.js";
 import { isIPv6 } from "node:net";
 
 /**
@@ -13,7 +14,7 @@ export function resolveClientAddress(
 ): string {
   const hops = [...(forwardedFor ?? "").split(",").map((hop) => hop.trim()), socketAddress];
   const address = removePort(hops.at(-1 - trustedProxies) || socketAddress);
-  return toNetworkPrefix(address.replace(/^::ffff:(?=\d+\.)/i, ""));
+  return toNetworkPrefix(address);
 }
 
 /** Some proxies, such as Azure Application Gateway, add the client's port, which changes with every connection. */
@@ -25,15 +26,10 @@ function removePort(hop: string): string {
 /** Groups IPv6 addresses by /64, because ISPs assign each customer at least a /64. */
 function toNetworkPrefix(address: string): string {
   if (!isIPv6(address)) return address;
-  const [head = "", tail] = address.toLowerCase().split("%")[0]?.split("::") ?? [];
-  const headGroups = head === "" ? [] : head.split(":");
-  const tailGroups = tail === undefined || tail === "" ? [] : tail.split(":");
-  const missing = tail === undefined ? 0 : 8 - headGroups.length - tailGroups.length;
-  const expanded = [...headGroups, ...Array.from({ length: Math.max(0, missing) }, () => "0"), ...tailGroups];
-  return `${expanded
-    .slice(0, 4)
-    .map((group) => group.replace(/^0+(?=.)/, ""))
-    .join(":")}::/64`;
+  // A socket that accepts both versions reports an IPv4 client as ::ffff:192.0.2.1.
+  const parsed = ipaddr.process(address.replace(/%.*/, ""));
+  if (parsed.kind() === "ipv4") return parsed.toString();
+  return `${parsed.toNormalizedString().split(":", 4).join(":")}::/64`;
 }
 
 /** Detects a proxy that isn't configured in the settings. */

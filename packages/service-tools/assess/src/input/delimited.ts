@@ -1,4 +1,7 @@
 import { FileError } from "@fieldbook/kernel";
+import type { FileLocation } from "@fieldbook/kernel";
+import { escapeRegExp } from "@fieldbook/kernel/internal";
+import Papa from "papaparse";
 
 /** A table row, keyed by column name. */
 export interface Row {
@@ -15,44 +18,33 @@ export interface Table {
 
 const separators = [",", ";", "\t"] as const;
 
-/** Splits a row into cells. A quoted cell can contain separators, line breaks, and doubled quotes. */
-function splitCells(line: string, separator: string): readonly string[] {
-  if (!line.includes('"')) return line.split(separator).map((cell) => cell.trim());
-  const cells: string[] = [];
-  let cell = "";
-  let quoted = false;
-  for (let index = 0; index < line.length; index += 1) {
-    const char = line[index]!;
-    if (char === '"' && quoted && line[index + 1] === '"') {
-      cell += char;
-      index += 1;
-    } else if (char === '"' && (quoted || cell.trim() === "")) quoted = !quoted;
-    else if (char === separator && !quoted) {
-      cells.push(cell.trim());
-      cell = "";
-    } else cell += char;
-  }
-  return [...cells, cell.trim()];
+const quotedText = '"[^"]*(?:""[^"]*)*"';
+
+/** Matches a quoted cell, along with the separator and any spaces before it. */
+const matchQuotedCells = (separator: string): RegExp => new RegExp(`(^|${separator}) *(${quotedText})`, "gm");
+
+const isBlank = (text: string): boolean => !/[^\s,;"]/.test(text);
+
+/** A row at the top of a file. Its quoted cells have no separators or line breaks, so it can be split at any of them. */
+interface SampleRow {
+  readonly content: string;
+  readonly offset: number;
 }
 
-const hasOpenQuote = (line: string): boolean => line.split('"').length % 2 === 0;
-
-/**
- * Splits text into numbered lines, joining those that a quoted cell spans. An unclosed quote is a literal character.
- */
-function splitLines(text: string): readonly { readonly content: string; readonly line: number }[] {
-  const rawLines = text.split(/\r\n|\n|\r/);
-  const lines: { content: string; line: number }[] = [];
-  for (let index = 0; index < rawLines.length; index += 1) {
-    const first = index;
-    if (hasOpenQuote(rawLines[first]!) && /(?:^|[,;\t])\s*"(?:[^"]|"")*$/.test(rawLines[first]!)) {
-      let last = first + 1;
-      while (last < rawLines.length && !hasOpenQuote(rawLines[last]!)) last += 1;
-      if (last < rawLines.length) index = last;
-    }
-    lines.push({ content: rawLines.slice(first, index + 1).join("\n"), line: first + 1 });
+/** Returns the first rows that aren't blank, to find the header and the separator in. */
+function sampleRows(text: string): readonly SampleRow[] {
+  const masked = text
+    .slice(0, 200_000)
+    .replaceAll(
+      matchQuotedCells("[,;\t]"),
+      (match, separator: string) => separator + match.slice(separator.length).replaceAll(/[,;\t\n]/g, " "),
+    );
+  const rows: SampleRow[] = [];
+  for (const { 0: content, index } of masked.matchAll(/[^\n]+/g)) {
+    if (!isBlank(content)) rows.push({ content, offset: index });
+    if (rows.length >= 50 && !isComment(content)) break;
   }
-  return lines;
+  return rows;
 }
 
 /** Matches comments and InfluxDB annotations above the header. */
@@ -61,13 +53,21 @@ const isComment = (line: string): boolean => /^#(?:\s|datatype|group|default)/.t
 /** Excel may declare the separator on the first line. */
 const separatorLine = /^\s*"?sep=(.)"?[\s,;]*$/i;
 
-const detectSeparator = (line: string): string => {
-  const count = (separator: string): number => line.split(separator).length;
-  return separators.toSorted((a, b) => count(b) - count(a))[0]!;
-};
+/**
+ * Picks the separator that gives the most rows as many cells as the header, or else the one that's most common in the
+ * header. `time;hits{a=1,b=2,c=3}` has more commas, but the rows below it don't.
+ */
+function detectSeparator([header = "", ...rows]: readonly string[]): string {
+  const candidates = separators.map((separator) => {
+    const cells = header.split(separator).length;
+    const fitting = cells === 1 ? 0 : rows.filter((row) => row.split(separator).length === cells).length;
+    return { separator, cells, fitting };
+  });
+  return candidates.toSorted((a, b) => b.fitting - a.fitting || b.cells - a.cells)[0]!.separator;
+}
 
 const countNonEmptyCells = (line: string): number =>
-  splitCells(line, detectSeparator(line)).filter((cell) => cell !== "" && cell !== "-").length;
+  line.split(detectSeparator([line])).filter((cell) => !/^[\s"]*(?:-[\s"]*)?$/.test(cell)).length;
 
 /** Counts the lines above the header: comments, and titles with one or two cells. */
 function countPreambleLines(lines: readonly string[]): number {
@@ -104,29 +104,58 @@ function assertAligned({ names, rows, separator }: Table, path: string): void {
   );
 }
 
+const countLineBreaks = (text: string): number => (text.includes("\n") ? text.split("\n").length - 1 : 0);
+
+/** @throws FileError for a quoted cell that doesn't end properly, because it would swallow the rows after it. */
+function parseRows(text: string, separator: string, { path, line: firstLine }: FileLocation): Table["rows"] {
+  // Papa Parse only takes a quote as the first character of a cell, but people write `a, "b"`.
+  const unpadded = text.includes(' "') ? text.replaceAll(matchQuotedCells(escapeRegExp(separator)), "$1$2") : text;
+  const { data, errors } = Papa.parse<string[]>(unpadded, { delimiter: separator, newline: "\n" });
+  const rows: { line: number; cells: readonly string[] }[] = [];
+  const hasQuotes = text.includes('"');
+  let line = firstLine;
+  for (const [index, cells] of data.entries()) {
+    if (index === errors[0]?.row) {
+      const hint = 'Put quotes around the whole cell, and write each quote inside it as "".';
+      throw new FileError({ path, line }, "A cell starts with a quote, but doesn't end with one.", hint);
+    }
+    const rowLine = line;
+    line += 1;
+    // This is the hot loop of a large table, so it trims in place.
+    for (let column = 0; column < cells.length; column += 1) {
+      if (hasQuotes) line += countLineBreaks(cells[column]!);
+      cells[column] = cells[column]!.trim();
+    }
+    if (!cells.every(isBlank)) rows.push({ line: rowLine, cells });
+  }
+  return rows;
+}
+
 /**
- * Parses a table with a header row, using the separator that's most common in the header.
+ * Parses a table with a header row.
  *
- * @param path If set, a row with more cells than the header is a `FileError`.
+ * @throws FileError for a stray quote, or for a row with more cells than the header unless `allowsExtraCells` is set.
  */
-export function readTable(text: string, path?: string): Table {
-  const lines = splitLines(toHalfWidth(text)).filter(({ content }) => /[^\s,;"]/.test(content));
-  const declared = separatorLine.exec(lines[0]?.content ?? "")?.[1];
-  if (declared !== undefined) lines.shift();
-  const [head, ...rows] = lines.slice(countPreambleLines(lines.slice(0, 50).map(({ content }) => content)));
-  const separator = declared ?? detectSeparator(head?.content ?? "");
-  const table = {
-    separator,
-    names: head === undefined ? [] : splitCells(head.content, separator),
-    rows: rows.map(({ content, line }) => ({ line, cells: splitCells(content, separator) })),
-  };
-  if (path !== undefined) assertAligned(table, path);
+export function readTable(original: string, path: string, { allowsExtraCells = false } = {}): Table {
+  const text = toHalfWidth(original).replaceAll(/\r\n?/g, "\n");
+  const sample = sampleRows(text);
+  const contents = sample.map(({ content }) => content);
+  // The sample has no separators in quotes, and Excel may write "sep=;" that way.
+  const declared = separatorLine.exec(sample[0] ? text.slice(sample[0].offset).split("\n", 1)[0]! : "")?.[1];
+  const skipped = declared === undefined ? 0 : 1;
+  const headerIndex = skipped + countPreambleLines(contents.slice(skipped));
+  const separator = declared ?? detectSeparator(contents.slice(headerIndex));
+  const start = sample[headerIndex]?.offset ?? text.length;
+  const line = 1 + countLineBreaks(text.slice(0, start));
+  const [head, ...rows] = parseRows(text.slice(start), separator, { path, line });
+  const table = { separator, names: head?.cells ?? [], rows };
+  if (!allowsExtraCells) assertAligned(table, path);
   return table;
 }
 
-/** Parses a table into rows keyed by lowercase column name. Empty cells are omitted. */
-export function readDelimited(text: string, path?: string): readonly Row[] {
-  const { names: rawNames, rows } = readTable(text, path);
+/** Like `readTable`, but keys each row's cells by lowercase column name. Empty cells are omitted. */
+export function readDelimited(text: string, path: string, options?: { allowsExtraCells: boolean }): readonly Row[] {
+  const { names: rawNames, rows } = readTable(text, path, options);
   const names = rawNames.map((name) => name.toLowerCase());
   return rows.map(({ line, cells }) => {
     const values = new Map<string, string>();

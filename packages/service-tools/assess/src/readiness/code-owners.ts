@@ -1,18 +1,18 @@
+import ignore from "ignore";
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { normalizeOwner } from "./facts.ts";
 
 /** GitHub's search order, followed by GitLab's location. */
 const searchPaths = [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS", ".gitlab/CODEOWNERS"];
 
-/** Whether a pattern covers a whole directory. As in .gitignore, a pattern with no inner slash matches at any depth. */
+/** Whether a pattern covers a whole directory, which means that it matches a file there whatever its name. */
 function covers(pattern: string, dir: string): boolean {
-  // "/services/*" only matches the files directly in that directory.
-  if (/[^*]\/\*$/.test(pattern)) return false;
-  const path = pattern.replace(/\/?\**$/, "");
-  if (path === "") return true;
-  if (path.startsWith("/") || /[^*]\//.test(path)) return `${dir}/`.startsWith(`${path.replace(/^\//, "")}/`);
-  return `/${dir}/`.includes(`/${path.replace(/^\*\*\//, "")}/`);
+  // Unlike in .gitignore, "/services/*" only matches the files directly in that directory.
+  if (/(?<!\*\*)\/\*$/.test(pattern)) return pattern === "/*" && dir === "";
+  return ignore({ ignorecase: false, allowRelativePaths: true })
+    .add(pattern)
+    .ignores(posix.join(dir, "\u{E000}".repeat(20)));
 }
 
 interface Line {
@@ -30,7 +30,7 @@ function parseCodeOwners(text: string): readonly Line[] {
       sectionOwners = heading[1]!.trim().split(/\s+/).filter(Boolean);
       return [];
     }
-    const [pattern = "", ...owners] = line.split(/\s+/);
+    const [pattern = "", ...owners] = line.split(/(?<!\\)\s+/);
     return pattern === "" ? [] : [{ pattern, owners: owners.length > 0 ? owners : sectionOwners }];
   });
 }

@@ -135,7 +135,10 @@ export function readRecords(
 ): readonly ReadinessRecord[] {
   const withoutBom = text.replace(/^\u{FEFF}/u, "");
   const rows = /\.csv$/i.test(path)
-    ? readDelimited(withoutBom).map(({ line, cells }) => ({ line, data: (): unknown => cells }))
+    ? readDelimited(withoutBom, path, { allowsExtraCells: true }).map(({ line, cells }) => ({
+        line,
+        data: (): unknown => cells,
+      }))
     : withoutBom
         .split(/\r\n|\n|\r/)
         .flatMap((content, index) =>

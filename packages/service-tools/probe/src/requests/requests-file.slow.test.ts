@@ -52,7 +52,6 @@ it.each([
   ["POST /{{$aadToken new}}", '"{{$aadToken new}}" isn\'t supported'],
   ["POST /{{$randomInt 5 5}}", "$randomInt MIN MAX"],
   ["POST /{{$timestamp 1 week}}", "isn't a valid time"],
-  ["POST /{{$datetime 'dddd'}}", 'The date token "dddd"'],
   ["POST /{{$processEnv FIELDBOOK_UNSET}}", '"FIELDBOOK_UNSET" isn\'t set'],
   ["# @prompt otp\nPOST /{{otp}}", "doesn't prompt"],
   ["# @disabled\nPOST /a", "@disabled isn't supported"],

@@ -58,6 +58,7 @@ it.each([
     'POST /a\n\n{{$datetime "D.MM.YYYY [at] HH"}} {{$datetime rfc1123}}',
     "31.01.2024 at 00 Wed, 31 Jan 2024 00:00:00 GMT",
   ],
+  ["12-hour times and names", "POST /a\n\n{{$datetime 'dddd, MMMM D hh:mm A' 15 h}}", "Wednesday, January 31 03:00 PM"],
   ["a number and a setting", "POST /a\n\n{{$randomInt -3 -2}} {{$dotenv KEY}}", "-3 top secret"],
   [
     "a reference in curl",
