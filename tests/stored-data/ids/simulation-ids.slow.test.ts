@@ -37,7 +37,7 @@ it("every system keeps its mutants and explains dropped properties, because coun
     const saved = writeCounterexample(current, runSystem(current, { seed: 1, clients: 1 }), "");
     expect(replayCounterexample(current, { ...saved, property: dropped }, "")).toMatchObject({
       match: "same",
-      says: expect.stringContaining(`This version no longer checks "${dropped}"`) as string,
+      message: expect.stringContaining(`This version no longer checks "${dropped}"`) as string,
     });
   }
 });

@@ -170,7 +170,7 @@ function splitLabel(
 
 function splitEvidence(
   children: readonly PhrasingContent[],
-): readonly [says: readonly PhrasingContent[], evidence: readonly PhrasingContent[] | undefined] {
+): readonly [description: readonly PhrasingContent[], evidence: readonly PhrasingContent[] | undefined] {
   for (const [index, node] of children.entries()) {
     const match = node.type === "text" ? /\s*\bEvidence:\s+(?=\S|$)/.exec(node.value) : null;
     if (node.type !== "text" || match === null) continue;

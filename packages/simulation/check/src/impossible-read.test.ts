@@ -43,7 +43,7 @@ test("a value that nobody wrote is found among 20 overlapping writes", () => {
     verdict: "violated",
     contradiction: {
       operations: [20],
-      message: "The read of 77 by process 20 has no source: no operation could have written 77 before it.",
+      says: "The read of 77 by process 20 has no source: no operation could have written 77 before it.",
     },
   };
   expect(checkLinearizable(history, models.register)).toMatchObject(expected);

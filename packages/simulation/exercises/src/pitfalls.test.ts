@@ -16,7 +16,7 @@ type Counts = Map<string, number> & Record<string, number>;
 const merge = (counts: Counts, name: string, count: number): void =>
   void counts.set(name, Math.max(counts.get(name) ?? 0, count));
 
-it.each<[pitfall: string, says: RegExp, add: (counts: Counts, amount: number, ctx: { self: string }) => void]>([
+it.each<[pitfall: string, message: RegExp, add: (counts: Counts, amount: number, ctx: { self: string }) => void]>([
   [
     "a default argument to get",
     /has no default.* get\(name\) \?\? 0/,

@@ -75,7 +75,7 @@ export class NodeCondition {
     write: ArmedWrite,
     before: Record<string, unknown>,
     after: Record<string, unknown>,
-  ): readonly [durable: Record<string, unknown>, says: string] {
+  ): readonly [durable: Record<string, unknown>, description: string] {
     if (write.kind !== "torn-write") return [before, ""];
     const durable = tear(before, after, write.pick);
     return [durable, describeTornWrite(before, after, durable)];

@@ -56,7 +56,7 @@ it("accepts a shutdown exactly when its delay and deadline meet the stated requi
 
 let calls = 0;
 
-it.each<[says: string, allow: (state: Record<string, number>, request: Record<string, number>) => unknown]>([
+it.each<[message: string, allow: (state: Record<string, number>, request: Record<string, number>) => unknown]>([
   ["returned nothing. Return true or false", () => undefined],
   ["used Date", () => Date.now() > 0],
   ["can't be async", async () => true],

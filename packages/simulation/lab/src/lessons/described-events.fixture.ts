@@ -65,7 +65,7 @@ const isLost: Loss = (calls, read) => calls.some((call) => isWrite(call) && isOl
 const isStale: Loss = (calls, read) => extractValue(read) !== "" && isLost(calls, read);
 
 /** Phrases that describe a loss in a single-value store, each with the evidence for it in the history. */
-const losses: readonly (readonly [says: RegExp, shows: Loss])[] = [
+const losses: readonly (readonly [pattern: RegExp, shows: Loss])[] = [
   [/(?:is gone|is gone with it|finds nothing|doesn't see it)\.$/, isLost],
   [/stale read after|old value comes back|old text is back|was replaced before you asked/, isStale],
   [

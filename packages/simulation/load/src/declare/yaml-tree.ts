@@ -86,7 +86,7 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   return builder.problems.length > 0 ? builder.problems : { tree, diagnostics: builder.diagnostics };
 }
 
-const syntaxErrors: Readonly<Record<string, readonly [says: string, hint: string]>> = {
+const syntaxErrors: Readonly<Record<string, readonly [message: string, hint: string]>> = {
   TAB_AS_INDENT: ["YAML doesn't allow tabs here.", "Indent with two spaces per level."],
   BAD_INDENT: [
     "The indentation doesn't match the lines around it.",
