@@ -9,6 +9,6 @@
  * const complete: Workload["complete"] = (_call, reply) => readAnswer(reply, "reserve_ok", "id");
  */
 export { defineWorkload } from "./define-workload.ts";
-export { isLastCall, nodeOf } from "./workload.ts";
+export { nodeOf } from "./workload.ts";
 export type { AnyBody, Call, TestSettings, Turn, Workload } from "./workload.ts";
 export { readAnswer } from "./workloads/responses.ts";

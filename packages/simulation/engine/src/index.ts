@@ -5,9 +5,9 @@
  * const { verdict, message } = runSystem(raftSystem, { seed: 25, mutant: "vote-not-durable" });
  */
 export { asTheProtocolSays } from "./properties/protocol-conformance.ts";
-export { drawClocks, stopwatch, trueClock, trueDelay } from "./nodes/clock.ts";
+export { drawClocks } from "./nodes/clock.ts";
 export type { ClockError } from "./nodes/clock.ts";
-export { defineSystem, errorProperty, recoveryProperty, SystemError } from "./system/define-system.ts";
+export { defineSystem, errorProperty, recoveryProperty } from "./system/define-system.ts";
 export type { System, SystemRun } from "./system/define-system.ts";
 export type { Observer, SystemRunOptions } from "./properties/check-properties.ts";
 export type { CheckedProperty } from "./properties/check-property.ts";
@@ -16,7 +16,6 @@ export type { MeasuredRun, Meter, SystemMetric } from "./system/system-metric.ts
 export type { NodeMeasures, SystemSetting } from "./system/system-parts.ts";
 export type { Disk, DiskResult, DiskData, DiskRecord } from "./nodes/disk.ts";
 export { drawFaults } from "./faults/draw-faults.ts";
-export type { FaultEpisodes } from "./faults/draw-faults.ts";
 export { faultFormProblem } from "./faults/fault-schema.ts";
 export { faultKinds } from "./faults/fault.ts";
 export type { Fault, FaultFamily, FaultKind } from "./faults/fault.ts";
@@ -27,17 +26,16 @@ export type { LiveNode, Machine } from "./nodes/live-node.ts";
 export { defineNode } from "./nodes/node.ts";
 export type { Context, NodeDefinition } from "./nodes/node.ts";
 export type { HandledEvent, Formatters, Mark, Run, RunOptions, TimedOperation, ViewedState } from "./simulation/run.ts";
-export type { RecoveryGoal, RunInput, ScriptedCall } from "./simulation/run-input.ts";
-export { drawPriorities } from "./simulation/priority-schedule.ts";
+export type { ScriptedCall } from "./simulation/run-input.ts";
 export type { PrioritySchedule } from "./simulation/priority-schedule.ts";
-export { nodesProblem, PlanError, untilTheEnd } from "./plans/plan.ts";
+export { nodesProblem, untilTheEnd } from "./plans/plan.ts";
 export { planScene } from "./plans/plan-scene.ts";
 export { call, command, copied, crash, cut, cutOneWay, fullDisk, pause, scene, slow, wipe } from "./plans/scene.ts";
 export type { PlannedCall, Scene } from "./plans/scene.ts";
 export type { Plan, ConfigOverrides, SystemSettings } from "./plans/plan.ts";
 export { runSystem, searchSeeds } from "./system/run-system.ts";
 export type { SearchResult } from "./system/run-system.ts";
-export { DeterminismError, guarded, replacements } from "./determinism/guard.ts";
+export { DeterminismError, guarded } from "./determinism/guard.ts";
 export { readFateKey } from "./network/delivery-schedule.ts";
 export type { CopyLatencies, DeliverySchedule, RoutedMessage, Router } from "./network/delivery-schedule.ts";
 export { simulate } from "./simulation/simulate.ts";
@@ -56,25 +54,15 @@ export type {
 } from "./system/system.ts";
 export { TraceKind } from "./simulation/trace-kind.ts";
 export type { Completion, Invocation, OperationDraws, Retry, Workload, WorkloadSize } from "./clients/workload.ts";
-export { essentialEvents } from "./shrink/essential-events.ts";
-export { necessityOf, oddMessages } from "./shrink/necessity.ts";
+export { necessityOf } from "./shrink/necessity.ts";
 export type { Necessity } from "./shrink/necessity.ts";
-export { eventsOf } from "./shrink/relevant-events.ts";
 export { shrink } from "./shrink/shrink.ts";
 export type { ShrinkResult, ShrinkOptions } from "./shrink/shrink.ts";
 export { outerEvent, toldEvents } from "./shrink/timeline-events.ts";
 export { shrinkSmallest } from "./shrink/smallest.ts";
-export type { SmallestOptions } from "./shrink/smallest.ts";
-export {
-  CounterexampleError,
-  planIn,
-  readCounterexample,
-  replayCounterexample,
-  writeCounterexample,
-} from "./shrink/counterexample.ts";
-export type { Counterexample, Replay, WrittenMessage } from "./shrink/counterexample.ts";
+export { planIn, readCounterexample, replayCounterexample, writeCounterexample } from "./shrink/counterexample.ts";
+export type { Counterexample } from "./shrink/counterexample.ts";
 export { searchWithFeedback } from "./search/feedback.ts";
-export type { FeedbackResult } from "./search/feedback.ts";
 export { createViolation } from "./properties/violation.ts";
 export type { Violation, ViolationValues } from "./properties/violation.ts";
 export type { FormerWording } from "./properties/former-wording.ts";

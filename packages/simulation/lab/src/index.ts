@@ -84,18 +84,15 @@ export type {
 } from "./parameters.ts";
 export type * from "./visualization.ts";
 export { completeValues, isCurrent, isProved, sideEvidence } from "./evidence.ts";
-export type { EngineIdentity, Evidence, MetricEvidence, SideEvidence } from "./evidence.ts";
-export type { GraphExportOptions } from "./export/graph/graph-otlp.ts";
+export type { EngineIdentity, Evidence, SideEvidence } from "./evidence.ts";
 export { exportGraphRun, graphExportFormats } from "./export/graph/index.ts";
-export { ExportError, exportFormats, exportRun } from "./export/index.ts";
+export { exportFormats, exportRun } from "./export/index.ts";
 export type { ExportFormat } from "./export/index.ts";
-export { count, describeMetric, describeProperty, judge, wantedProperties } from "./judge.ts";
-export type { ExpectationResult } from "./judge.ts";
+export { count, judge, wantedProperties } from "./judge.ts";
 export { metricText, unitSuffix } from "./metric-text.ts";
-export { meanInterval, shareInterval } from "./statistics.ts";
-export type { Interval, Moments } from "./statistics.ts";
+export { meanInterval } from "./statistics.ts";
+export type { Moments } from "./statistics.ts";
 export { huntMutant, shrinkHunted } from "./systems/mutant-search.ts";
-export type { MutantSearch } from "./systems/mutant-search.ts";
 export { describeFault } from "./timeline/describe-fault.ts";
 export { afterVerdict, controlOf, tellStory } from "./timeline/timeline.ts";
 export type { Timeline } from "./timeline/timeline.ts";
@@ -116,7 +113,6 @@ export {
   runEdited,
   withFaults,
 } from "./systems/edit-faults.ts";
-export type { FaultChoice } from "./systems/edit-faults.ts";
 export { addedCommand, operatorCommands } from "./systems/operator-commands.ts";
 export type { OperatorCommand } from "./systems/operator-commands.ts";
 export { plannedRun } from "./systems/planned-run.ts";
@@ -168,13 +164,7 @@ export {
   twoPhaseCommitSystem,
   viewstampedReplicationSystem,
 } from "@fieldbook/systems";
-export { findLesson, findPurpose, systemGroups } from "@fieldbook/systems";
-export type { CallView, ItemView, Lesson, LessonBug, LessonStep, MessageView, NodeView } from "@fieldbook/systems";
+export { findLesson, findPurpose } from "@fieldbook/systems";
+export type { ItemView, Lesson, LessonBug, NodeView } from "@fieldbook/systems";
 export { playScene, recordRun } from "./lessons/record-scene.ts";
-export type {
-  PlayedScene,
-  RecordedCall,
-  RecordedPartition,
-  RecordedMessage,
-  SceneRecord,
-} from "./lessons/record-scene.ts";
+export type { PlayedScene, RecordedCall, RecordedMessage, SceneRecord } from "./lessons/record-scene.ts";

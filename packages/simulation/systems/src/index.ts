@@ -8,14 +8,9 @@
  * runSystem(findSystem("raft"), { seed: 1 }).verdict; // "holds"
  */
 export { causalRegister, causalRegisterSystem } from "./registers/causal-register.ts";
-export type { CausalConfig } from "./registers/causal-register.ts";
 export { gossipRegister, gossipRegisterSystem } from "./registers/gossip-register.ts";
-export type { GossipConfig } from "./registers/gossip-register.ts";
 export { orderedRegister, orderedRegisterSystem } from "./registers/ordered-register.ts";
-export type { OrderedConfig } from "./registers/ordered-register.ts";
 export { quorumRegister } from "./quorum-register/quorum-register.ts";
-export type { QuorumConfig } from "./quorum-register/quorum-register.ts";
-export { quorumRegisterMutants } from "./quorum-register/quorum-register-bugs.ts";
 export { registerClients } from "./registers/register-clients.ts";
 export type { RegisterReply, RegisterRequest } from "./registers/register-clients.ts";
 // Each system has a separate file, so a claim about one doesn't depend on the others.
@@ -43,9 +38,8 @@ export { snapshotIsolationSystem } from "./snapshot-isolation/snapshot-isolation
 export { swimSystem } from "./swim/swim-bugs.ts";
 export { twoPhaseCommitSystem } from "./two-phase-commit/two-phase-commit-bugs.ts";
 export { viewstampedReplicationSystem } from "./viewstamped-replication/viewstamped-replication-bugs.ts";
-export { findSystem, systems, UnknownSystemError } from "./systems.ts";
+export { findSystem, systems } from "./systems.ts";
 export { keyValueClients } from "./shared/key-value-clients.ts";
 export { inWords } from "./lesson.ts";
-export type * from "./lesson.ts";
-export { findLesson, findPurpose, systemGroups } from "./lessons.ts";
-export type { SystemPurpose } from "./lessons.ts";
+export type { CallView, ItemView, Lesson, LessonBug, MessageView, NodeView, ViolationNote } from "./lesson.ts";
+export { findLesson, findPurpose } from "./lessons.ts";
