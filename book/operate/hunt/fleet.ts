@@ -53,7 +53,7 @@ export const customers: readonly string[] = Array.from({ length: 60 }, (_, index
 export const devicesPerCustomer = 20;
 
 /** The services whose servers can be drained. There's only one database. */
-export const drainableServices: readonly string[] = ["gateway", "auth", "config", "stats"];
+const drainableServices: readonly string[] = ["gateway", "auth", "config", "stats"];
 export const serversPerService = 4;
 export const servers: readonly string[] = drainableServices.flatMap((service) =>
   Array.from({ length: serversPerService }, (_, index) => `${service}-${index + 1}`),

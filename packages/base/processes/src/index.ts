@@ -18,7 +18,7 @@
  */
 export { freePort } from "./free-port.ts";
 export { runProgram } from "./run-program.ts";
-export type { ProgramResult, ProgramOptions } from "./run-program.ts";
+export type { ProgramResult } from "./run-program.ts";
 export { isLoopback, listSockets } from "./sockets.ts";
 export type { TcpSocket } from "./sockets.ts";
 export type { SupervisedProcess } from "./supervised-process.ts";
@@ -28,7 +28,6 @@ export { TcpProxy } from "./tcp-proxy.ts";
 export type { Direction, ProxyConnection, ProxyOptions } from "./tcp-proxy.ts";
 export { Watchdog } from "./watchdog.ts";
 export { waitFor, WaitTimeoutError } from "./wait-for.ts";
-export type { WaitOptions } from "./wait-for.ts";
 export { findVirtualTimeBlocker } from "./clock/probe.ts";
 export { findVdso, ProcessClock } from "./clock/process-clock.ts";
 export { planVdsoPatch, readSymbols } from "./clock/vdso-patch.ts";

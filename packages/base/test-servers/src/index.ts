@@ -15,7 +15,7 @@
  */
 export { connect } from "./connect.ts";
 export { freePort, runProgram } from "@fieldbook/processes";
-export type { ProgramResult, ProgramOptions } from "@fieldbook/processes";
+export type { ProgramResult } from "@fieldbook/processes";
 export { openPool } from "./open-pool.ts";
 export { startEnvoy } from "./start-envoy.ts";
 export { startKubernetes } from "./start-kubernetes.ts";

@@ -17,7 +17,6 @@ export {
   formatPeriodName,
   findProduction,
 } from "./delivery/choose-records.ts";
-export { rules } from "./delivery/failures.ts";
 export type { Rule } from "./delivery/failures.ts";
 export type { RecordProblem } from "./input/fields.ts";
 export { logFormat, readHistory, walk } from "./delivery/history.ts";
@@ -57,13 +56,11 @@ export { readRecords } from "./readiness/records.ts";
 export { wrapText } from "./output/wrap-text.ts";
 export { formatOscal } from "./readiness/write-oscal.ts";
 export {
-  listFailingServices,
   formatExplanation,
   formatJsonReport,
   formatMarkdownReport,
   formatTextReport,
 } from "./readiness/write-report.ts";
-export type { Report } from "./readiness/write-report.ts";
 export type { ThousandsSeparator } from "./objectives/table-numbers.ts";
 export { collectHistoryWarnings } from "./objectives/history-warnings.ts";
 export { keepFiniteSamples, readMetricsHistory } from "./objectives/read-metrics.ts";

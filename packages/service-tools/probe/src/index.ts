@@ -4,7 +4,6 @@ export type {
   Attempt,
   Backend,
   Contender,
-  LateWork,
   Overlapped,
   Target,
   Script,
@@ -32,7 +31,7 @@ export { addUnreadDeclarations } from "./report/settle.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";
 export { parseRequests } from "./requests/requests-file.ts";
 export { splitCommands } from "./requests/shell-words.ts";
-export { describeRejection, hangMs, isSuccess, parseBody } from "./responses.ts";
+export { describeRejection, hangMs, isSuccess } from "./responses.ts";
 export { findSettings, parseSettings } from "./secrets/env-files.ts";
 export type { Setting } from "./secrets/env-files.ts";
 export { Redactor } from "./secrets/redactor.ts";

@@ -43,4 +43,3 @@ export type { Telemetry } from "./telemetry/telemetry.ts";
 export type { Trace } from "./telemetry/traces.ts";
 export { isHardMode } from "./moves.ts";
 export { pickDrill } from "./pick-drill.ts";
-export { toGraphActions } from "./progress.ts";

@@ -43,7 +43,7 @@ export function judge(experiment: AnyExperiment, expectation: Expectation, tally
 }
 
 /** Summarizes a property's verdicts, including any unknown ones: "violated in 101 of 2,000 runs (4.1% to 6.1%)". */
-export function describeProperty(tally: Tally, property: string): string {
+function describeProperty(tally: Tally, property: string): string {
   const counts = tally.properties[property];
   if (counts === undefined) throw new RangeError(`The tally has no results for "${property}".`);
   const unknown = counts.unknown === 0 ? "" : `; unknown in ${count(counts.unknown)}`;

@@ -54,7 +54,7 @@ export const systems: readonly System[] = [
 ];
 
 /** Thrown for an unknown system ID. The message lists the valid IDs. */
-export class UnknownSystemError extends UserError {
+class UnknownSystemError extends UserError {
   override readonly name = "UnknownSystemError";
 }
 

@@ -33,7 +33,7 @@ export interface Report {
 const symbols: Readonly<Record<Result, string>> = { failed: "✕", expired: "✕", unknown: "?", waived: "–", passed: "✓" };
 
 /** Returns the services with a failed or expired item. */
-export const listFailingServices = ({ services }: Report): readonly string[] =>
+const listFailingServices = ({ services }: Report): readonly string[] =>
   services.filter((service) => decideReadiness([service]) === "failed").map(({ service }) => service);
 
 /** Formats the verdict as the report's last line. */

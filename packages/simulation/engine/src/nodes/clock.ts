@@ -12,12 +12,12 @@ export interface ClockError {
 export const trueClock: ClockError = { offset: 0, drift: 0 };
 
 /** Returns the node's monotonic clock after `time` of true time. Drift applies, but offset doesn't. */
-export function stopwatch(clock: ClockError, time: Microseconds): Microseconds {
+function stopwatch(clock: ClockError, time: Microseconds): Microseconds {
   return time + Math.floor((time * clock.drift) / 1_000_000);
 }
 
 /** Returns the true time it takes the node's clock to advance by `delay`. */
-export function trueDelay(clock: ClockError, delay: Microseconds): Microseconds {
+function trueDelay(clock: ClockError, delay: Microseconds): Microseconds {
   return clock.drift === 0 ? delay : Math.ceil((delay * 1_000_000) / (1_000_000 + clock.drift));
 }
 

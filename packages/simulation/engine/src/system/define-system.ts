@@ -101,7 +101,7 @@ export interface System {
 }
 
 /** Thrown for an invalid system definition, such as a missing field or duplicate ID. */
-export class SystemError extends UserError {
+class SystemError extends UserError {
   override readonly name = "SystemError";
 }
 

@@ -15,4 +15,3 @@ export { proveClaim } from "./prove.ts";
 export { refuseWhatOutlivesRuns } from "./isolate-runs.ts";
 export { loadCustomExperiment } from "./custom-experiment.ts";
 export { loadWatched } from "./watched-system.ts";
-export { tuneCompiler } from "./tune-compiler.ts";

@@ -10,7 +10,7 @@ export type DeclarationEdit =
   | { readonly kind: "without"; readonly path: string };
 
 /** An edit that doesn't match the file. The message gives the location and a fix. */
-export class EditError extends UserError {
+class EditError extends UserError {
   override readonly name = "EditError";
 }
 

@@ -1,7 +1,7 @@
 /** Known bugs in quorum registers. Some are settings that real stores offer. */
 import { call, copied, crash, cut, fullDisk, scene, slow } from "@fieldbook/engine";
 import type { KnownBug } from "../shared/known-bug.ts";
-import { toMutants, withBugs } from "../shared/known-bug.ts";
+import { withBugs } from "../shared/known-bug.ts";
 import { correctSystem } from "./quorum-register.ts";
 import type { QuorumConfig, QuorumReply, QuorumRequest, QuorumState } from "./quorum-register.ts";
 
@@ -190,7 +190,5 @@ export const quorumRegisterBugs: readonly KnownBug<QuorumState, QuorumRequest, Q
     },
   },
 ];
-
-export const quorumRegisterMutants = toMutants(quorumRegisterBugs);
 
 export const quorumRegisterSystem = withBugs(correctSystem, quorumRegisterBugs);

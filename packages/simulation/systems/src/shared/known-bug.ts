@@ -52,7 +52,7 @@ export const withBugs = <State extends object, Requests extends Body, Replies ex
   });
 
 /** Converts bug definitions to engine mutants. */
-export const toMutants = <State extends object, Requests extends Body, Replies extends Body, Config>(
+const toMutants = <State extends object, Requests extends Body, Replies extends Body, Config>(
   bugs: readonly KnownBug<State, Requests, Replies, Config>[],
 ): readonly Mutant<State, Requests, Replies, Config>[] =>
   bugs.map(({ id, description, seen, config, overrides }) => ({
