@@ -214,7 +214,7 @@ describe.skipIf(whyNoChromium !== undefined)("the playground", { timeout: 240_00
       await openFile(page, "notes.txt", "hello");
       await waitForNotice(page, /^Not opened\..*notes\.txt/);
       await openFile(page, "photo.png", Buffer.from([0x89, 0x50, 0, 0xff]));
-      await waitForNotice(page, "Not opened. photo.png isn't a UTF-8 text file");
+      await waitForNotice(page, "Not opened. photo.png:1: This file isn't UTF-8 text");
       await page.evaluate(`const files = new DataTransfer();
         files.items.add(new File([new Uint8Array(50_000_001)], "big.json"));
         document.dispatchEvent(new DragEvent("drop", { dataTransfer: files }))`);

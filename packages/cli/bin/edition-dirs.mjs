@@ -4,7 +4,10 @@ import * as path from "node:path";
 /** @param {string} dir */
 function readConfig(dir) {
   try {
-    return fs.readFileSync(path.join(dir, "edition.yaml"), "utf8");
+    // `npm start` runs this before our packages can be imported. A base's name is ASCII, so dropping the byte order
+    // mark and the NULs is enough to find it in UTF-16.
+    const text = fs.readFileSync(path.join(dir, "edition.yaml"), "utf8");
+    return text.replace(/^\uFFFD+/, "").replaceAll("\0", "");
   } catch {
     // The build reports a missing or unreadable file. Throwing here would stop a running server.
     return "";

@@ -1,4 +1,5 @@
 import { assertInputSize, decodeInput, describeForeignFormat } from "@fieldbook/input";
+import { decodeForEditing, decodeText } from "@fieldbook/input/decode-text";
 import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { appendFileSync, existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -44,7 +45,7 @@ export function readFileBytes(
   return bytes;
 }
 
-/** Reads another tool's file: checks its size, detects its encoding, and rejects known unsupported formats. */
+/** Reads another tool's file: checks its size, decodes it, and rejects known unsupported formats. */
 export function readInputFile(path: string, sizeHint?: string): string {
   const text = decodeInput(readFileBytes(path, maxTextBytes, sizeHint), path);
   const foreign = describeForeignFormat(text);
@@ -53,14 +54,10 @@ export function readInputFile(path: string, sizeHint?: string): string {
 }
 
 /** @throws UserError that names the file and the fix. */
-export function readTextFile(path: string): string {
-  const bytes = readFileBytes(path);
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    throw new UserError(`${path} isn't valid UTF-8. Save it as UTF-8.`);
-  }
-}
+export const readTextFile = (path: string): string => decodeText(readFileBytes(path), path);
+
+/** Reads a file to change or patch it. Unlike `readTextFile`, this keeps a byte order mark, and rejects UTF-16. */
+export const readFileToEdit = (path: string): string => decodeForEditing(readFileBytes(path), path);
 
 /**
  * Writes a file atomically.
@@ -92,7 +89,7 @@ export function assertWritable(path: string, force: boolean): void {
 
 /** Appends the lines that a file such as `.gitignore` lacks, creating it if necessary. */
 export function addLines(path: string, lines: readonly string[]): void {
-  const text = existsSync(path) ? readTextFile(path) : "";
+  const text = existsSync(path) ? readFileToEdit(path).replace(/^\uFEFF/, "") : "";
   const missing = lines.filter((line) => !text.split(/\r?\n/).includes(line));
   if (missing.length > 0) appendFileSync(path, `${/[^\n]$/.test(text) ? "\n" : ""}${missing.join("\n")}\n`);
 }

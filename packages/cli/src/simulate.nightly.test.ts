@@ -72,7 +72,7 @@ describe("fieldbook simulate", () => {
 
   it("rejects a file that isn't UTF-8", async () => {
     const latin = writeTempFile("latin.yaml", Buffer.from(text.replace("name: ", "name: Caf\u00e9 "), "latin1"));
-    expect((await simulate(latin)).err).toContain("isn't valid UTF-8");
+    expect((await simulate(latin)).err).toContain("Save it as UTF-8");
   });
 
   it("prints everything as JSON", async () => {

@@ -1,3 +1,4 @@
+import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
@@ -69,8 +70,9 @@ export function createSettingReader(
     if (file === undefined) return readRaw(name);
     if (readRaw(name) !== undefined) throw new SettingsError(`Set ${name} or ${name}_FILE, not both.`);
     try {
-      return readFileSync(file, "utf8").trim() || undefined;
+      return decodeText(readFileSync(file), file).trim() || undefined;
     } catch (error) {
+      if (error instanceof EncodingError) throw new SettingsError(`${name}_FILE: ${error.message}`);
       const { code } = error as NodeJS.ErrnoException;
       throw new SettingsError(`${name}_FILE: ${file} can't be read (${code ?? "unknown"}).`);
     }

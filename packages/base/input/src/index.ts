@@ -15,6 +15,6 @@ export { accountFor, formatAccount, Ledger, omitted, omitUsed, unresolved, used 
 export type { Account, Disposition } from "./input/account.ts";
 export { holdsData, identifyContainer, runsScript } from "./input/container-roles.ts";
 export type { ContainerRole } from "./input/container-roles.ts";
-export { assertInputSize, decodeInput, decodeText, removeFence } from "./input/decode.ts";
+export { assertInputSize, decodeInput, removeFence } from "./input/decode.ts";
 export { describeForeignFormat } from "./input/foreign-formats.ts";
 export { objectWithFormerKeys } from "./former-keys.ts";

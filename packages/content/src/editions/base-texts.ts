@@ -48,7 +48,7 @@ export class BaseTexts {
     const file = `base/${pin}.txt`;
     if (!this.#dir.has(file)) return undefined;
     // Git can check it out with other line endings than it was written with.
-    const text = this.#dir.read(file).replaceAll("\r\n", "\n");
+    const text = this.#dir.readToHash(file).replaceAll("\r\n", "\n");
     if (matchesPin(pin, text)) return text;
     const location = { path: this.#dir.resolvePath(file), line: 1 };
     throw new ContentError(

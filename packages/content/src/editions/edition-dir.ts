@@ -1,3 +1,4 @@
+import { decodeForEditing, decodeForScanning, decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import { accessSync, constants, existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import type { Stats } from "node:fs";
 import { basename, join, posix, relative, resolve } from "node:path";
@@ -10,6 +11,9 @@ const pageFile = /\.(?:mdx?|markdown)$/i;
 
 /** Dotfiles, installed packages, and editors' backups. */
 const isIgnored = (name: string): boolean => /^[.#]|~$|^node_modules$/.test(name);
+
+/** A file isn't in an encoding that can be read or edited. */
+export class UndecodableFileError extends ContentError {}
 
 /** An edition's files. Nothing outside its directory, or behind a symlink, can be read through it. */
 export class EditionDir {
@@ -48,11 +52,36 @@ export class EditionDir {
     return this.#stat(file)?.size ?? 0;
   }
 
-  /** @throws ContentError if the file doesn't exist */
+  /** @throws ContentError if the file doesn't exist, and UndecodableFileError if it isn't text */
   read(file: string): string {
+    return this.#decode(file, decodeText);
+  }
+
+  /** Like `read`, but keeps a byte order mark, because the hashes that pins and reviews store cover it. */
+  readToHash(file: string): string {
+    return this.#decode(file, (bytes, path) => decodeText(bytes, path, { keepsMark: true }));
+  }
+
+  /** Like `read`, but keeps a byte order mark, and rejects UTF-16. */
+  readToEdit(file: string): string {
+    return this.#decode(file, decodeForEditing);
+  }
+
+  /** Reads a file in any encoding, to search it. The text may be garbled, so it must never be published. */
+  scan(file: string): string {
+    return this.#decode(file, decodeForScanning);
+  }
+
+  #decode(file: string, decode: (bytes: Uint8Array, path: string) => string): string {
+    const path = this.resolvePath(file);
     this.assertNoSymlink(file);
-    if (this.has(file)) return readFileSync(join(this.path, file), "utf8");
-    throw new ContentError({ path: this.resolvePath(file), line: 1 }, "The file is missing.", "Create it.");
+    if (!this.has(file)) throw new ContentError({ path, line: 1 }, "The file is missing.", "Create it.");
+    try {
+      return decode(readFileSync(join(this.path, file)), path);
+    } catch (error) {
+      if (error instanceof EncodingError) throw new UndecodableFileError(error, error.problem, error.hint);
+      throw error;
+    }
   }
 
   /** @throws ContentError */

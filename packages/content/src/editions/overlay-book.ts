@@ -71,7 +71,13 @@ export function overlayBook(
     readFile: (name) => {
       const file = `pages/${name}`;
       if (!dir.has(file) || isUnpublished(dir, file)) return baseDraft.readFile?.(name);
-      return { path: dir.resolvePath(file), text: dir.read(file) };
+      return {
+        path: dir.resolvePath(file),
+        // Some callers only ask whether a file exists, and it may be an image.
+        get text() {
+          return dir.read(file);
+        },
+      };
     },
   };
   const pages = overlayPages(baseDraft, { plan, dir, base, vocabulary, reader });
@@ -179,7 +185,7 @@ function overlayPage(
   };
   const readPage = (override: Override): DraftPage => {
     const file = `pages/${id}.md`;
-    const text = dir.read(file);
+    const text = dir.readToHash(file);
     const draft = forwardMergedAnchors(reader.draft(dir, file, id, vocabulary), vocabulary);
     const problem = findContentError(() => buildChapter(draft, vocabulary));
     if (problem !== undefined) reader.warnings.push(problem);

@@ -57,21 +57,23 @@ export function pinEdition(
     }
     snapshots.set(current.hash, current.text);
     if (before === current.hash) continue;
-    if (file !== undefined) edits.set(file, setBasedOn(dir.read(file), current.hash));
+    if (file !== undefined) edits.set(file, setBasedOn(dir.readToEdit(file), current.hash));
     if (entry !== undefined) {
       document.setIn([...entry, "pin"], current.hash);
       followBlock(document.getIn(entry), override);
     }
     pinned.push({ override, before, pin: current.hash });
   }
-  if (pinned.some(({ override }) => override.entry !== undefined))
-    edits.set("edition.yaml", document.toString({ lineWidth: 0 }));
+  if (pinned.some(({ override }) => override.entry !== undefined)) {
+    const mark = dir.readToEdit("edition.yaml").startsWith("\uFEFF") ? "\uFEFF" : "";
+    edits.set("edition.yaml", mark + document.toString({ lineWidth: 0 }));
+  }
   mkdirSync(join(dir.path, "base"), { recursive: true });
   for (const [hash, text] of snapshots) writeFileAtomically(join(dir.path, "base", `${hash}.txt`), text);
   for (const [file, text] of edits) writeFileAtomically(join(dir.path, file), text);
   // A draft's entry isn't applied, but it will need its snapshot once it's published.
   const plan = document.toString();
-  const answerPins = new Set(dir.listAnswers().map((file) => dir.has(file) && readBasedOn(dir.read(file))));
+  const answerPins = new Set(dir.listAnswers().map((file) => dir.has(file) && readBasedOn(dir.scan(file))));
   for (const old of dir.list("base")) {
     const hash = /^base\/(.+)\.txt$/.exec(old)?.[1];
     // Only a file that's named after its own hash is a snapshot.
@@ -81,7 +83,7 @@ export function pinEdition(
       !plan.includes(hash) &&
       !answerPins.has(hash) &&
       dir.has(old) &&
-      matchesPin(hash, dir.read(old))
+      matchesPin(hash, dir.scan(old))
     )
       rmSync(join(dir.path, old));
   }

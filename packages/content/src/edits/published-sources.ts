@@ -1,4 +1,5 @@
 /** The blocks' sources, as a site build publishes them for the server. It has no Markdown, which may have private comments. */
+import { decodeForEditing, EncodingError } from "@fieldbook/input/decode-text";
 import type { Nodes } from "mdast";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -22,11 +23,10 @@ export interface PublishedSources {
 
 const getFileKey = ({ edition = "", file }: BlockSource): string => `${edition}/${file}`;
 
-const readAndHash = (path: string): { readonly text: string; readonly hash: string } | undefined => {
-  if (!existsSync(path)) return undefined;
-  const text = readFileSync(path, "utf8");
-  return { text, hash: hashContent("file", normalizeFile(text)) };
-};
+const readIfExists = (path: string): Buffer | undefined => (existsSync(path) ? readFileSync(path) : undefined);
+
+const hashFile = (bytes: Buffer | undefined): string =>
+  bytes === undefined ? "" : hashContent("file", normalizeFile(bytes.toString()));
 
 /** Returns the directory that a block's file is in. */
 export const findSourceDir = (
@@ -69,17 +69,23 @@ export function publishSources(
   const paths = new Map(
     blocks.map(([, source]) => [getFileKey(source), join(findSourceDir(source, book, bookDir), source.file)]),
   );
-  const hashes = Object.fromEntries([...paths].map(([key, path]) => [key, readAndHash(path)?.hash ?? ""]));
+  const hashes = Object.fromEntries([...paths].map(([key, path]) => [key, hashFile(readIfExists(path))]));
   return { edition: book.edition.name, blocks: Object.fromEntries(blocks), hashes };
 }
 
 /**
  * Reads the file that a published block came from.
  *
- * @throws EditError if it has changed since
+ * @throws EditError if it has changed since, or isn't UTF-8
  */
 export function readPublishedFile({ hashes }: PublishedSources, source: BlockSource, dir: string): string {
-  const file = readAndHash(join(dir, source.file));
-  if (file !== undefined && file.hash === hashes[getFileKey(source)]) return file.text;
-  throw new EditError("This page has an edit that hasn't been published yet. Try again once it has.");
+  const bytes = readIfExists(join(dir, source.file));
+  if (bytes === undefined || hashFile(bytes) !== hashes[getFileKey(source)])
+    throw new EditError("This page has an edit that hasn't been published yet. Try again once it has.");
+  try {
+    return decodeForEditing(bytes, source.file);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    throw new EditError(`Accept only edits UTF-8, and ${source.file} has another encoding. Save it as UTF-8.`);
+  }
 }

@@ -1,4 +1,5 @@
 /** Reads the changes to an edition's pages from Git. Only plumbing commands are used, so no `log.*` setting applies. */
+import { decodeForScanning } from "@fieldbook/input/decode-text";
 import { queryGit, readGitBlobs, runGit } from "@fieldbook/processes/git";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -31,11 +32,13 @@ export interface Commit {
 
 /** Returns each blob's text, in order. It's empty if the repository doesn't have the blob. */
 export const readBlobs = (dir: string, blobs: readonly string[]): readonly string[] =>
-  readGitBlobs(dir, blobs).map((blob) => blob?.toString() ?? "");
+  readGitBlobs(dir, blobs).map((blob) => (blob === undefined ? "" : decodeForScanning(blob)));
 
-/** Returns one of the edition's files as a commit had it. */
-export const readCommittedFile = (dir: string, { hash = "HEAD", prefix }: Commit, file: string): string | undefined =>
-  queryGit(dir, "cat-file", "blob", `${hash}:${prefix}${file}`);
+/** Returns one of the edition's files as a commit had it. Nobody can fix an old commit's encoding, so any will do. */
+export function readCommittedFile(dir: string, { hash = "HEAD", prefix }: Commit, file: string): string | undefined {
+  const [blob] = readGitBlobs(dir, [`${hash}:${prefix}${file}`]);
+  return blob && decodeForScanning(blob);
+}
 
 const diffOptions = ["--raw", "-z", "--no-abbrev", "--find-renames", "-l0"];
 

@@ -3,6 +3,7 @@ import { lookup } from "mime-types";
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
+import { UndecodableFileError } from "../editions/edition-dir.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { findPrivacy, isMarkdownFile } from "./unpublished.ts";
@@ -95,6 +96,8 @@ export class PageFiles {
       return { problem: `is larger than ${describeLimit(limit)}`, hint: "Make it smaller." };
     const privacy = findPrivacy(dir, file);
     if (privacy === "draft") return { problem: "leads to a draft", hint: "Publish the draft, or remove the link." };
+    if (privacy instanceof UndecodableFileError)
+      return { problem: "leads to a page that isn't published", hint: `Save ${privacy.path} as UTF-8.` };
     if (privacy !== undefined)
       return {
         problem: "leads to a private file",

@@ -105,6 +105,6 @@ export class RenameDetector {
 
   #read(file: string, blob: string): Fingerprint {
     if (!isUncommitted(blob)) return this.#fingerprints.get(blob)!;
-    return toFingerprint(this.#dir.has(file) && this.#dir.getSize(file) <= sizeLimits.page ? this.#dir.read(file) : "");
+    return toFingerprint(this.#dir.has(file) && this.#dir.getSize(file) <= sizeLimits.page ? this.#dir.scan(file) : "");
   }
 }

@@ -1,6 +1,7 @@
 /** Decides which of an edition's files aren't published. */
 import { posix } from "node:path";
 import { ContentError } from "../content-error.ts";
+import { UndecodableFileError } from "../editions/edition-dir.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { findExclusion } from "./excluded-files.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
@@ -60,10 +61,24 @@ function findInheritedPrivacy(dir: EditionDir, file: string): Privacy | undefine
   return undefined;
 }
 
-/** Returns "draft" if the author has decided not to publish a file, or else why another tool would keep it private. */
-export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | undefined {
+/** Returns the error, instead of throwing it, if a file that `read` needs can't be decoded. */
+function orUndecodable<Value>(read: () => Value): Value | UndecodableFileError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UndecodableFileError) return error;
+    throw error;
+  }
+}
+
+/**
+ * Returns "draft" if the author has decided not to publish a file, or else why another tool would keep it private. If a
+ * page or its directory's settings can't be decoded, there's no way to tell, so it returns that error.
+ */
+export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | UndecodableFileError | undefined {
   if (file.split("/").includes("_drafts")) return "draft";
-  const settings = isMarkdownFile(file) ? readPageSettings(dir, file) : [];
+  const settings = isMarkdownFile(file) ? orUndecodable(() => readPageSettings(dir, file)) : [];
+  if (settings instanceof UndecodableFileError) return settings;
   if (settings.some(isDraftSetting)) return "draft";
   const keys = settings.find(isPrivateSetting)?.keys;
   if (keys !== undefined) {
@@ -77,7 +92,7 @@ export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | 
   const exclusion = findExclusion(dir, file, isMarkdownFile(file) && !setsPublished);
   if (exclusion !== undefined)
     return { cause: `${exclusion.key} in ${exclusion.config}`, fix: "change that setting", line: 1 };
-  return isMarkdownFile(file) ? findInheritedPrivacy(dir, file) : undefined;
+  return isMarkdownFile(file) ? orUndecodable(() => findInheritedPrivacy(dir, file)) : undefined;
 }
 
 export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
@@ -108,6 +123,13 @@ export class UnpublishedFiles {
     this.files.add(file);
     if (privacy === "draft") {
       this.drafts.add(path);
+      return true;
+    }
+    if (privacy instanceof UndecodableFileError) {
+      const effect =
+        replaces === undefined ? "isn't published" : `isn't published, and readers get the original ${replaces}`;
+      const problem = `${privacy.problem} As a result, ${privacy.path === path ? "it" : file} ${effect}.`;
+      this.#warnings.push(new ContentError(privacy, problem, privacy.hint));
       return true;
     }
     const { cause, fix, line } = privacy;

@@ -1,7 +1,7 @@
 /** The server's own clone of the edition's repository. The served checkout is only ever read. */
+import { decodeForEditing, EncodingError } from "@fieldbook/input/decode-text";
 import { UserError } from "@fieldbook/kernel";
 import { withoutHooks } from "@fieldbook/processes/git";
-import { isUtf8 } from "node:buffer";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { GitError, runGit } from "./git.ts";
@@ -145,7 +145,12 @@ export class EditionClone {
     const blob = regularFile.exec(await this.#readTreeEntry(commit, file))?.[2];
     if (blob === undefined) return undefined;
     const bytes = await runGit(this.#root, ["cat-file", "blob", blob], { signal: this.#signal });
-    return isUtf8(bytes) ? String(bytes) : undefined;
+    try {
+      return decodeForEditing(bytes, file);
+    } catch (error) {
+      if (error instanceof EncodingError) return undefined;
+      throw error;
+    }
   }
 
   /** Returns a file as the served checkout has it. It's empty if it's missing. */

@@ -109,7 +109,7 @@ async function readTextToEdit(clone: EditionClone, request: PushRequest, tip: st
   if (current === undefined && (await clone.isInSubmodule(tip, file)))
     throw new UserError("The page is in a Git submodule, which Accept can't change. Edit it in its own repository.");
   if (current === undefined)
-    throw new UserError("The page's file has moved in Git, or isn't a regular UTF-8 file there.");
+    throw new UserError(`\`${file}\` has moved in Git, or isn't a regular UTF-8 file there. Accept only edits UTF-8.`);
   const versions = [current];
   for (const commit of await clone.findCommits(formatPostTrailer(request), tip)) {
     // A commit that someone squashed or amended keeps the trailer, but can have other changes too.

@@ -1,3 +1,4 @@
+import { decodeText } from "@fieldbook/input/decode-text";
 import { constants } from "node:buffer";
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -116,13 +117,6 @@ function findHistories(dir: string, depth: number): readonly string[] {
 const startsWith = (bytes: Uint8Array, ...start: readonly number[]): boolean =>
   start.every((byte, index) => bytes[index] === byte);
 
-const archives: readonly (readonly [name: string, start: readonly number[], command: string])[] = [
-  ["zip", [0x50, 0x4b, 3, 4], "unzip"],
-  ["zstd", [0x28, 0xb5, 0x2f, 0xfd], "unzstd"],
-  ["xz", [0xfd, 0x37, 0x7a, 0x58], "unxz -k"],
-  ["bzip2", [0x42, 0x5a, 0x68], "bunzip2 -k"],
-];
-
 /**
  * Decodes a history strictly. Lenient decoding would turn all invalid bytes into U+FFFD and make different values
  * equal.
@@ -133,34 +127,5 @@ export function decode(file: string, bytes: Uint8Array): string {
     const siblingNote = existsSync(sibling) ? "" : ", which Jepsen writes next to it";
     throw new UserError(`${file} is Jepsen's binary store. Check the history itself: ${sibling}${siblingNote}.`);
   }
-  const archive = archives.find(([, start]) => startsWith(bytes, ...start));
-  if (archive !== undefined) {
-    throw new UserError(`${file} is compressed (${archive[0]}). Unpack it first: ${archive[2]} ${file}`);
-  }
-  if (Buffer.from(bytes.subarray(257, 262)).toString("latin1") === "ustar") {
-    throw new UserError(`${file} is a tar archive. Unpack it and check the history in it, such as history.edn.`);
-  }
-  try {
-    if (startsWith(bytes, 0xff, 0xfe)) return new TextDecoder("utf-16le", { fatal: true }).decode(bytes);
-    if (startsWith(bytes, 0xfe, 0xff)) return new TextDecoder("utf-16be", { fatal: true }).decode(bytes);
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    throw new UserError(`${file}, line ${findInvalidLine(bytes)}: invalid UTF-8. Convert the file to UTF-8.`);
-  }
-}
-
-/** Returns the number of the first line that isn't valid UTF-8. */
-function findInvalidLine(bytes: Uint8Array): number {
-  let line = 1;
-  for (let start = 0; start < bytes.length; line += 1) {
-    const newline = bytes.indexOf(10, start);
-    const end = newline === -1 ? bytes.length : newline;
-    try {
-      new TextDecoder("utf-8", { fatal: true }).decode(bytes.subarray(start, end));
-    } catch {
-      return line;
-    }
-    start = end + 1;
-  }
-  return line;
+  return decodeText(bytes, file === "-" ? "Standard input" : file, { advice: "Unpack any archive but gzip first." });
 }

@@ -1,4 +1,5 @@
 import { ContentError, levels, parseSources, sourceTypes, topics } from "@fieldbook/content";
+import { decodeText } from "@fieldbook/input/decode-text";
 import { readFileSync } from "node:fs";
 import { Document, isMap } from "yaml";
 import { readTextFile } from "../../files.ts";
@@ -21,7 +22,8 @@ export interface SourceOptions {
   readonly level: string;
 }
 
-const readInput = (path: string): string => (path === "-" ? readFileSync(0, "utf8") : readTextFile(path));
+const readInput = (path: string): string =>
+  path === "-" ? decodeText(readFileSync(0), "Standard input") : readTextFile(path);
 
 /**
  * Reads one work from a file, from options, or both. Options take precedence.

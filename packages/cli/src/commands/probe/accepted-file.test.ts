@@ -50,3 +50,11 @@ it("says that one case is an incomplete run", () => {
   const options = { accepted: join(dir, "case.txt"), writeAccepted: true, case: "1.1" } as const;
   expect(acceptFindings({ findings, coverage: [], unknown: [], notes: [] }, options)).toContain("incomplete");
 });
+
+it("reads a UTF-16 file, but doesn't add to it", () => {
+  const bytes = Buffer.from("\uFEFFhang GET /gone\r\n", "utf16le");
+  const accepted = writeTempFile("wide.txt", bytes);
+  expect(readAccepted({ accepted })).toEqual(["hang GET /gone"]);
+  expect(() => accept("wide.txt")).toThrow("wide.txt:1: This file is UTF-16");
+  expect(readFileSync(accepted)).toEqual(bytes);
+});

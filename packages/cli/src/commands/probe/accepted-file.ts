@@ -3,7 +3,7 @@ import { toPrintable } from "@fieldbook/kernel/printable";
 import { buildReport, lacksVerdict, parseAccepted } from "@fieldbook/probe";
 import type { Result } from "@fieldbook/probe";
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { assertWritable, readFileBytes, readTextFile, writeFile } from "../../files.ts";
+import { assertWritable, readFileToEdit, readTextFile, writeFile } from "../../files.ts";
 
 export const acceptedFile = "probe-accepted.txt";
 
@@ -17,12 +17,15 @@ export function readAccepted({ accepted, writeAccepted }: AcceptedOptions): stri
   const path = accepted ?? acceptedFile;
   if (writeAccepted) assertWritable(path, true);
   const isOptional = accepted === undefined || writeAccepted === true;
-  return isOptional && !existsSync(path) ? [] : parseAccepted(readTextFile(path), path);
+  if (isOptional && !existsSync(path)) return [];
+  // A file that can't take the new keys is reported before the run.
+  if (writeAccepted) readFileToEdit(path);
+  return parseAccepted(readTextFile(path), path);
 }
 
 function append(path: string, lines: readonly string[]): void {
   if (!existsSync(path)) return writeFile(path, `${lines.join("\n")}\n`, true);
-  const text = Buffer.from(readFileBytes(path)).toString();
+  const text = readFileToEdit(path);
   const newline = text.includes("\r\n") ? "\r\n" : "\n";
   const added = [...(/[^\n]$/.test(text) ? [""] : []), ...lines, ""].join(newline);
   writeFile(realpathSync(path), text + added, true, statSync(path).mode);

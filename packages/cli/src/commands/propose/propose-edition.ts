@@ -2,9 +2,9 @@
 import { addReviews } from "@fieldbook/content";
 import type { Book, Chapter, EditionBook, SignedReview } from "@fieldbook/content";
 import { readEditionBook } from "@fieldbook/site/static";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readTextFile, writeFile } from "../../files.ts";
+import { readFileToEdit, writeFile } from "../../files.ts";
 import { loadClaims } from "../../load-claims.ts";
 import { assertNotTarget, formatPatch } from "./write-patch.ts";
 
@@ -28,7 +28,7 @@ export function writeEditionPatch(dir: string, files: ReadonlyMap<string, string
   const patches = [...files].flatMap(([file, after]) => {
     const path = join(dir, file);
     assertNotTarget(output, path);
-    const before = existsSync(path) ? readFileSync(path, "utf8") : undefined;
+    const before = existsSync(path) ? readFileToEdit(path) : undefined;
     return before === after ? [] : formatPatch(file, before, after);
   });
   writeFile(output, patches.join(""), force === true);
@@ -43,7 +43,7 @@ export function proposeEditionReviews(
 ): string | undefined {
   const { dir, name } = book.edition;
   const path = `${name}/ledger.yaml`;
-  const before = existsSync(join(dir, "ledger.yaml")) ? readTextFile(join(dir, "ledger.yaml")) : "";
+  const before = existsSync(join(dir, "ledger.yaml")) ? readFileToEdit(join(dir, "ledger.yaml")) : "";
   const after = addReviews(
     before,
     path,

@@ -3,7 +3,7 @@ import { addReviews } from "@fieldbook/content";
 import type { EditionBook, SignedReview } from "@fieldbook/content";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readTextFile, writeFile } from "../../files.ts";
+import { readFileToEdit, writeFile } from "../../files.ts";
 import { UserError } from "../../terminal.ts";
 import { findPage, proposeEditionReviews } from "./propose-edition.ts";
 import { writePatch } from "./write-patch.ts";
@@ -107,7 +107,7 @@ async function proposeBookReviews(
   reviews: readonly SignedReview[],
   options: { readonly output: string; readonly force?: true },
 ): Promise<string | undefined> {
-  const before = readTextFile(join(bookDir, ledgerFile));
+  const before = readFileToEdit(join(bookDir, ledgerFile));
   const after = addReviews(before, `book/${ledgerFile}`, reviews);
   if (after === before) return undefined;
   await writePatch({ file: ledgerFile, before, after }, options);

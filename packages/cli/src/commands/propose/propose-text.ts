@@ -16,15 +16,14 @@ import {
 import type { EditTarget } from "@fieldbook/content/edits";
 import { parseAnswerFile } from "@fieldbook/content/answer-file";
 import assert from "node:assert";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readTextFile } from "../../files.ts";
 import { loadClaims } from "../../load-claims.ts";
 import type { Terminal } from "../../terminal.ts";
 import { findMatches } from "./find-target.ts";
 import type { Match, QuotedText } from "./find-target.ts";
 import { findPage, writeEditionPatch } from "./propose-edition.ts";
 import { writePatch } from "./write-patch.ts";
+import { readFileToEdit } from "../../files.ts";
 
 export interface Proposal extends QuotedText {
   readonly chapter: string;
@@ -37,13 +36,6 @@ interface TextOptions {
   readonly output: string;
   readonly force?: true;
   readonly override?: true;
-}
-
-/** Unlike `readTextFile`, this keeps a byte order mark, which a patch has to match. */
-function readExactly(path: string): string {
-  // This reports a file that's missing or unreadable.
-  readTextFile(path);
-  return readFileSync(path, "utf8");
 }
 
 async function findTarget(proposal: Proposal, edition: EditionBook | undefined, options: TextOptions): Promise<Match> {
@@ -100,7 +92,7 @@ export async function proposeText(
   const match = await findTarget(proposal, edition, options);
   const { source, path } = match;
   const sourceDir = findSourceDir(source, edition, bookDir);
-  const fileText = readExactly(join(sourceDir, source.file));
+  const fileText = readFileToEdit(join(sourceDir, source.file));
   if (edition === undefined || (source.edition === undefined && options.override !== true)) {
     const { after, line, lostMarkup } = editHandbookFile(fileText, match, proposal);
     await writePatch({ file: source.file, before: fileText, after }, options);
@@ -116,7 +108,7 @@ export async function proposeText(
       return { ...notes, files: new Map([[source.file, after]]) };
     }
     const { edit, ...notes } = planProposal({ ...match, fileText }, proposal, { allowsMarkup: true });
-    return { ...notes, files: applyEdit(edit, readExactly(join(dir, getEditedFile(edit)))) };
+    return { ...notes, files: applyEdit(edit, readFileToEdit(join(dir, getEditedFile(edit)))) };
   });
   const location = source.edition === undefined ? `An override of ${path}:${line}` : `${path}:${line}`;
   terminal.out(`${location}. ${describeLostMarkup(lostMarkup)}Apply it: ${writeEditionPatch(dir, files, options)}\n`);

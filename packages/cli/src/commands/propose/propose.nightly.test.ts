@@ -194,6 +194,8 @@ it("patches a command, a table cell, and a passage, and only overrides the handb
     { override: { action: "replace", state: "fits" } },
   ]);
   expect((await propose(buildThread(quote, suggest(corrected)), "--override")).output).toContain("needs an edition");
+  writeTempFile("kinds/pages/a.md", Buffer.from(text, "utf16le"));
+  expect((await run("pages/a", "Cap it May 15", "Cap it May 22")).output).toContain("a.md:1: This file is UTF-16");
 });
 
 it("patches an answer's title in its front matter", async () => {

@@ -1,5 +1,6 @@
 import { readMarkdown } from "@fieldbook/content/runbook-steps";
-import { decodeText, removeFence } from "@fieldbook/input";
+import { removeFence } from "@fieldbook/input";
+import { decodeText } from "@fieldbook/input/decode-text";
 import { readFileBytes } from "../../files.ts";
 
 const maxFileBytes = 1_000_000;
@@ -22,4 +23,4 @@ function unwrapDocument(text: string): string {
  * @throws UserError
  */
 export const readMarkdownFile = (path: string, sizeHint: string): string =>
-  unwrapDocument(decodeText(readFileBytes(path, maxFileBytes, sizeHint), path));
+  unwrapDocument(decodeText(readFileBytes(path, maxFileBytes, sizeHint), path).replaceAll(/\r(?!\n)/g, "\n"));

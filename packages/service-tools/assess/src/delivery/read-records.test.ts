@@ -168,7 +168,7 @@ describe("readDeployments", () => {
       "a table with separate date and time columns",
       `date,time,commit,environment\n2026-12-03,14:05,${sha},production\n`,
     ],
-    ["Unix seconds", `\u{FEFF}time\tsha\tenvironment\n${at / 1000}\t${sha}\tproduction\n`],
+    ["Unix seconds", `time\tsha\tenvironment\n${at / 1000}\t${sha}\tproduction\n`],
   ])("reads %s", (_, text) => {
     const parsed = parseDeployments(text);
     expect(parsed.problems).toEqual([]);

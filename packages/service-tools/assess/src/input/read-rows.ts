@@ -124,13 +124,12 @@ function unwrap(chunk: JsonChunk, path: string): readonly Row[] | undefined {
  * @throws FileError with the invalid line.
  */
 export function readRows(text: string, path: string): readonly Row[] {
-  const content = text.replace(/^\u{FEFF}/u, "");
-  if (/^\s*[[{]/.test(content)) {
-    const chunks = splitJson(content, { path, line: 1 });
+  if (/^\s*[[{]/.test(text)) {
+    const chunks = splitJson(text, { path, line: 1 });
     const rows = toRows(chunks, path);
     return chunks.flatMap((chunk, index) => unwrap(chunk, path) ?? rows[index]!);
   }
-  return readDelimited(content, path).map(({ line, cells }) => ({
+  return readDelimited(text, path).map(({ line, cells }) => ({
     location: { path, line },
     fields: normalizeKeys(cells) as Fields,
   }));

@@ -64,7 +64,7 @@ describe("a metrics history is read the same way", () => {
     ],
     [
       "tabs, Unix times, and empty cells",
-      `\u{FEFF}timestamp\thits{code="500"}\r\n${start}\t5\r\n${start + 30_000}\tnull\r\n${start + 60_000}\t7\r\n`,
+      `timestamp\thits{code="500"}\r\n${start}\t5\r\n${start + 30_000}\tnull\r\n${start + 60_000}\t7\r\n`,
     ],
     [
       "month-first dates that a later line disambiguates",

@@ -50,7 +50,7 @@ export function readMetricsHistory(
   heapBytes: number = getHeapStatistics().heap_size_limit,
 ): MetricsHistory {
   const detected = files.map((file) => {
-    const text = file.text.replace(/^\u{FEFF}/u, "");
+    const { text } = file;
     return { ...file, text, format: detectFormat(text) };
   });
   assertFitsInHeap(detected, heapBytes);

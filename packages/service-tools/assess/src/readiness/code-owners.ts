@@ -1,3 +1,4 @@
+import { decodeText } from "@fieldbook/input/decode-text";
 import ignore from "ignore";
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -43,7 +44,7 @@ export function readCodeOwners(root: string, dir: string): readonly string[] {
   const file = searchPaths.map((name) => join(root, name)).find((name) => existsSync(name));
   if (file === undefined) return [];
   const owners =
-    parseCodeOwners(readFileSync(file, "utf8")).findLast(({ pattern }) => covers(pattern, dir))?.owners ?? [];
+    parseCodeOwners(decodeText(readFileSync(file), file)).findLast(({ pattern }) => covers(pattern, dir))?.owners ?? [];
   const teams = owners.filter((owner) => owner.includes("/"));
   return (teams.length === 1 ? teams : owners).map(normalizeOwner);
 }

@@ -1,3 +1,4 @@
+import { decodeText } from "@fieldbook/input/decode-text";
 import { toSingleLine } from "@fieldbook/kernel/printable";
 import type { Account } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
@@ -30,7 +31,7 @@ function readChartNames(root: string, files: readonly string[]): readonly string
   const read = (name: RegExp): readonly Data[] =>
     files
       .filter((file) => name.test(posix.basename(file)))
-      .flatMap((file) => readDocuments(readFileSync(join(root, file), "utf8"), file))
+      .flatMap((file) => readDocuments(decodeText(readFileSync(join(root, file)), file), file))
       .map(({ data }) => data);
   return read(/^chart\.ya?ml$/i).flatMap(({ name, type }) => (type === "library" ? [] : [asText(name)]));
 }

@@ -44,8 +44,9 @@ const maxFileBytes = 500_000_000;
 function readText(path: string, location: FileLocation): string {
   try {
     assertInputSize("The file", statSync(path).size, maxFileBytes, "Split it into several files.");
-    return decodeInput(readFileSync(path), "The file");
+    return decodeInput(readFileSync(path), path);
   } catch (error) {
+    if (error instanceof FileError) throw error;
     if (error instanceof UserError) throw new FileError({ path, line: 1 }, error.message, "");
     const reason = existsSync(path) ? "can't be read" : "doesn't exist";
     throw new FileError(location, `The file ${path} ${reason}.`, "Fix the path, or remove it here.");

@@ -11,7 +11,7 @@ const clean =
   '{"service":"shop","item":"backup-restored","result":"passed","at":"2026-12-03","by":"Storage","note":"14 minutes, 3 tables"}\n';
 
 it.each([
-  ["a different order, blank lines, a BOM, and CRLF line endings", `\u{FEFF}\r\n${clean.replace("\n", "\r\n")}\r\n`],
+  ["a different order, blank lines, and CRLF line endings", `\r\n${clean.replace("\n", "\r\n")}\r\n`],
   ["uppercase and spaces", clean.replace("shop", " Shop ").replace("passed", "Passed")],
   ["a different date format", clean.replace("2026-12-03", "3.12.2026")],
 ])("reads the same records from %s", (_, text) => {

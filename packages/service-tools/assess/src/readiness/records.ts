@@ -133,13 +133,12 @@ export function readRecords(
   context: RecordContext,
   onProblem?: OnProblem,
 ): readonly ReadinessRecord[] {
-  const withoutBom = text.replace(/^\u{FEFF}/u, "");
   const rows = /\.csv$/i.test(path)
-    ? readDelimited(withoutBom, path, { allowsExtraCells: true }).map(({ line, cells }) => ({
+    ? readDelimited(text, path, { allowsExtraCells: true }).map(({ line, cells }) => ({
         line,
         data: (): unknown => cells,
       }))
-    : withoutBom
+    : text
         .split(/\r\n|\n|\r/)
         .flatMap((content, index) =>
           content.trim() === "" ? [] : [{ line: index + 1, data: () => parseLine(content, { path, line: index + 1 }) }],

@@ -1,5 +1,6 @@
 import type { Account, Disposition } from "@fieldbook/input";
 import { accountFor, decodeInput, omitted, used } from "@fieldbook/input";
+import { decodeForScanning, EncodingError } from "@fieldbook/input/decode-text";
 import { FileError, UserError } from "@fieldbook/kernel";
 import { queryGit } from "@fieldbook/processes/git";
 import { readdirSync, readFileSync, statSync } from "node:fs";
@@ -138,14 +139,16 @@ function readFile(root: string, path: string, values: readonly ValuesFile[]): Fi
     };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    if (!(error instanceof FileError))
-      return { ...empty, skipped: [{ path, reason: "isn't in a supported encoding" }] };
+    if (error instanceof EncodingError)
+      return { ...empty, skipped: [{ path, reason: "isn't UTF-8 text (save it as UTF-8)" }] };
     return { ...empty, skipped: [{ path, reason: "isn't valid YAML (render it first if it's a template)" }] };
   }
 }
 
 const isValidYaml = (path: string): boolean =>
-  parseAllDocuments(readFileSync(path, "utf8"), { logLevel: "error" }).every(({ errors }) => errors.length === 0);
+  parseAllDocuments(decodeForScanning(readFileSync(path)), { logLevel: "error" }).every(
+    ({ errors }) => errors.length === 0,
+  );
 
 function readFiles(root: string, paths: readonly string[]) {
   const values = (paths.some(isChart) ? paths : [])

@@ -11,7 +11,7 @@ function renameColumn(text: string, from: string, to: string): string {
   if (/^\s*[[{]/.test(text))
     return text.replaceAll(new RegExp(`${escapeRegExp(JSON.stringify(from))}(?=\\s*:)`, "g"), `"${to}"`);
   const quoted = escapeRegExp(`"${from.replaceAll('"', '""')}"`);
-  const cell = new RegExp(`(?<=(?:^|[,;\\t|\\uFEFF]) *)(?:${quoted}|${escapeRegExp(from)})(?= *(?:[,;\\t|]|$))`, "m");
+  const cell = new RegExp(`(?<=(?:^|[,;\\t|]) *)(?:${quoted}|${escapeRegExp(from)})(?= *(?:[,;\\t|]|$))`, "m");
   // A spreadsheet can put a few lines before the header.
   const head = text.split("\n", 20).join("\n");
   return head.replace(cell, to) + text.slice(head.length);

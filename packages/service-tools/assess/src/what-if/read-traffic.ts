@@ -52,10 +52,7 @@ function createLineLimit(): (file: TextFile) => void {
 /** Detects a file's format from its content. */
 function detectSource({ text, path }: TextFile, warn: Warn, countLines: (file: TextFile) => void): Source {
   const location = { path, line: 1 };
-  const head = text
-    .replace(/^\u{FEFF}/u, "")
-    .trimStart()
-    .slice(0, 4_000);
+  const head = text.trimStart().slice(0, 4_000);
   if (/^\{\s*"resourceSpans"/.test(head)) {
     throw new FileError(
       location,

@@ -245,7 +245,7 @@ function createFileReader(json: Reader<unknown>, allowedHosts: readonly string[]
 
 /** @throws DeclarationError listing every problem with its line. */
 export function readConfigFile(source: string, file: string, allowedHosts: readonly string[]): ConfigFile {
-  const text = source.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
+  const text = source.replaceAll(/\r\n?/g, "\n");
   const yaml = parseYaml(text);
   if (!("tree" in yaml)) {
     throw new DeclarationError(yaml.map(({ at, message, hint }) => ({ file, ...at, path: "", message, hint })));

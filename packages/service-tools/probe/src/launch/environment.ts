@@ -1,4 +1,5 @@
 // The variables that point a service at the private servers and the stubs.
+import { decodeText } from "@fieldbook/input/decode-text";
 import { readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { formatJavaTrustOption, formatPhpScanDirs, listCaVariables } from "@fieldbook/processes";
@@ -37,7 +38,7 @@ const schemes: Readonly<Record<StoreKind, RegExp>> = {
 export function readLocalUrls(cwd: string): Variables {
   const path = join(cwd, ".env");
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return {};
-  const entries = Object.entries(parseDotenv(readFileSync(path, "utf8")));
+  const entries = Object.entries(parseDotenv(decodeText(readFileSync(path), path)));
   return Object.fromEntries(entries.filter(([, value]) => Object.values(schemes).some((scheme) => scheme.test(value))));
 }
 

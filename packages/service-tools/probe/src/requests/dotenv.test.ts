@@ -1,9 +1,5 @@
 import { expect, it } from "vitest";
-import { createExpander, parseDotenv } from "./dotenv.ts";
-
-it("ignores a byte order mark", () => {
-  expect(parseDotenv("\uFEFFA=1\nB=2")).toEqual({ A: "1", B: "2" });
-});
+import { createExpander } from "./dotenv.ts";
 
 const env = { BASE: "http://$HOST", HOST: "pay", EMPTY: "", ODD: "a$&b$c", A: "a$B", B: "b$A", SELF: "${SELF:-3000}" };
 

@@ -1,4 +1,5 @@
 // Builds the body of a request in REST Client's format.
+import { decodeText } from "@fieldbook/input/decode-text";
 import { UserError } from "@fieldbook/kernel";
 import { toVerbatim } from "./bytes.ts";
 import { responseReference } from "./references.ts";
@@ -41,10 +42,10 @@ function expandLine({ text, index }: Line, scope: Scope): string {
   if (path === undefined) return filled;
   const bytes = scope.readFile(path.trim(), index);
   if (hasVariables === undefined) return toVerbatim(bytes);
-  const name = encoding || "utf8";
-  if (!Buffer.isEncoding(name))
-    throw new UserError(`${where}: The encoding ${quote(name)} isn't supported. Use utf8, latin1, or utf16le.`);
-  const contents = scope.fill(bytes.toString(name), index);
+  if (encoding && !Buffer.isEncoding(encoding))
+    throw new UserError(`${where}: The encoding ${quote(encoding)} isn't supported. Use utf8, latin1, or utf16le.`);
+  const template = encoding ? bytes.toString(encoding as BufferEncoding) : decodeText(bytes, path.trim());
+  const contents = scope.fill(template, index);
   scope.assertFilled(contents, index);
   return contents;
 }

@@ -105,7 +105,7 @@ function readTemplates(text: string, file: string): Step[] | undefined {
 }
 
 function readSteps(text: string, file: string, nowMs: number | undefined): Step[] {
-  const lines = text.replace(/^\uFEFF/, "").split(/\r?\n/);
+  const lines = text.split(/\r?\n/);
   const scope = new Scope(lines, file, nowMs);
   const tags = new Map<string, string>();
   const steps: Step[] = [];

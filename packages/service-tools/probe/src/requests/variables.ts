@@ -1,6 +1,7 @@
 // Fills in REST Client's file, system, and request variables.
+import { decodeText } from "@fieldbook/input/decode-text";
 import { createHash } from "node:crypto";
-import { dirname, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { UserError } from "@fieldbook/kernel";
 import { percentEncode, readNamedFile } from "./bytes.ts";
 import { formatTime } from "./dates.ts";
@@ -169,7 +170,9 @@ export class Scope {
   #readEnvironment(source: string, key: string, index: number): string {
     const name = key.startsWith("%") ? (this.#readVariable(key.slice(1), index) ?? key) : key;
     const env =
-      source === "$dotenv" ? (this.#dotenv ??= parseDotenv(String(this.readFile(".env", index)))) : process.env;
+      source === "$dotenv"
+        ? (this.#dotenv ??= parseDotenv(decodeText(this.readFile(".env", index), join(dirname(this.#file), ".env"))))
+        : process.env;
     if (!Object.hasOwn(env, name)) {
       const location = source === "$dotenv" ? "the .env file beside the file of requests" : "your environment";
       throw new UserError(`${this.locate(index)}: ${quote(name)} isn't set. Set it in ${location}.`);

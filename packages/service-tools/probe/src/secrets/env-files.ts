@@ -1,4 +1,5 @@
 // Finds the variables in every file that a service may load. They're only read so that reports can hide them.
+import { decodeForScanning } from "@fieldbook/input/decode-text";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { readProc } from "@fieldbook/processes";
@@ -55,7 +56,7 @@ export function findSettings(cwd: string, otherDirs: readonly string[], commands
   ]);
   // Reading a named pipe, as some password managers provide, could block.
   const read = (path: string): string =>
-    readProc(() => (existsSync(path) && statSync(path).isFile() ? readFileSync(path, "utf8") : "")) ?? "";
+    readProc(() => (existsSync(path) && statSync(path).isFile() ? decodeForScanning(readFileSync(path)) : "")) ?? "";
   const assignments = text.match(/\b[A-Z_][A-Z\d_]*=("[^"]*"|'[^']*'|\S+)/g) ?? [];
   return [...[...files].map(read), ...assignments].flatMap(parseSettings);
 }

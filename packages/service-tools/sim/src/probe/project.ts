@@ -1,4 +1,5 @@
 // Works out a service's settings from its project's files.
+import { decodeForScanning, decodeText } from "@fieldbook/input/decode-text";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { isEnvFile, redirectDatabases, simulatedPostgres } from "./environment.ts";
@@ -29,7 +30,8 @@ const exampleFiles = ["example", "sample", "template", "dist", "defaults", "defa
 const ownSecret =
   /(^|_)(JWT|SESSION|COOKIE|TOKEN|REFRESH|ENCRYPTION|CSRF)_(SECRET|KEY|SECRET_KEY)$|^(APP|(NEXT|BETTER_)?AUTH)_(SECRET|KEY)$|^SECRET(_KEY(_BASE)?)?$/;
 const drivers = /^(pg|pg-promise|postgres|slonik|@prisma\/adapter-pg)$/;
-const readEnv = (path: string): Variables => parseDotenv(readFileSync(path, "utf8"));
+/** A file such as `.env.gpg` only has the name of a settings file, so this accepts any bytes. */
+const scanEnv = (path: string): Variables => parseDotenv(decodeForScanning(readFileSync(path)));
 const filterEnv = (env: Variables, keep: (name: string, value: string) => boolean): Variables =>
   Object.fromEntries(Object.entries(env).filter((entry) => keep(...entry)));
 
@@ -50,8 +52,8 @@ export function inferProject(flags: ProjectFlags): { project: Project; inferred:
   const localFiles = dirs.flatMap((dir) =>
     readdirSync(dir).flatMap((name) => (isEnvFile(name) ? join(dir, name) : [])),
   );
-  const localEnv = Object.fromEntries(localFiles.filter(isFile).flatMap((path) => Object.entries(readEnv(path))));
-  const exampleEnv = example === undefined ? {} : readEnv(example);
+  const localEnv = Object.fromEntries(localFiles.filter(isFile).flatMap((path) => Object.entries(scanEnv(path))));
+  const exampleEnv = example === undefined ? {} : parseDotenv(decodeText(readFileSync(example), example));
   const userEnv = parseDotenv(flags.envText ?? "");
   const secrets = Object.keys(exampleEnv).filter(
     (name) => exampleEnv[name] === "" && ownSecret.test(name) && !(name in userEnv),

@@ -122,7 +122,7 @@ describe("importing traces", () => {
       const { text } = importGraph(toOtlp(spans), "a");
       const lines = [...spans.toReversed(), spans[0]!].map((item) => toOtlp([item]));
       const tempo = JSON.stringify({ batches: spans.map(buildResource) }, undefined, 2);
-      for (const variant of [toJaeger(spans), `\uFEFF${lines.join("\r\n")}\r\n`, tempo]) {
+      for (const variant of [toJaeger(spans), `${lines.join("\r\n")}\r\n`, tempo]) {
         expect(importGraph(variant, "a").text.replace(/^# \d+ spans.*/m, "")).toBe(text.replace(/^# \d+ spans.*/m, ""));
       }
     }

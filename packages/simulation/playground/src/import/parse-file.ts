@@ -59,7 +59,5 @@ export function parseFile(content: string): Fields[] {
   if (content.length > maxImportBytes) throw new ImportError("It's larger than 50 MB. Export fewer traces.");
   if (content.includes("\0"))
     throw new ImportError("It isn't UTF-8 text. Save it as UTF-8, and export traces as JSON.");
-  return parseValues(content.replace(/^\uFEFF/, ""))
-    .flat()
-    .map(asFields);
+  return parseValues(content).flat().map(asFields);
 }

@@ -2,6 +2,7 @@ import { bookDir } from "@fieldbook/book/dir";
 import { reuse } from "@fieldbook/content/browser";
 import { readDrill } from "@fieldbook/drills";
 import type { Drill } from "@fieldbook/drills";
+import { decodeText } from "@fieldbook/input/decode-text";
 import { UserError } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -22,7 +23,8 @@ export function listDrills(bookOrEdition: string): readonly DrillFile[] {
   if (!existsSync(dir)) return [];
   const read = (name: string): string => {
     const path = join(dir, name);
-    if (!relative(realpathSync(bookOrEdition), realpathSync(path)).startsWith("..")) return readFileSync(path, "utf8");
+    if (!relative(realpathSync(bookOrEdition), realpathSync(path)).startsWith(".."))
+      return decodeText(readFileSync(path), path);
     throw new UserError(`${dir}: a drill uses "${name}", which is outside the edition. Copy the file into drills/.`);
   };
   return readdirSync(dir)

@@ -1,4 +1,5 @@
 /** Updates the Continue panel, and handles export, import, and reset. */
+import { decodeText } from "@fieldbook/input/decode-text";
 import { make } from "../../shared/dom.ts";
 import { siteUrl } from "../../shared/site-root.ts";
 import { hasAccount, loadItem, storedEvent } from "../../shared/storage.ts";
@@ -101,7 +102,8 @@ function enableActions(picker: HTMLInputElement): void {
     if (file === undefined) return;
     void report(async () => {
       if (file.size > maxFileBytes) throw new Error("This file is too large to be a progress file.");
-      const skipped = new Intl.ListFormat("en").format(importProgress(localStorage, await file.text()));
+      const text = decodeText(new Uint8Array(await file.arrayBuffer()), file.name);
+      const skipped = new Intl.ListFormat("en").format(importProgress(localStorage, text));
       const note = skipped === "" ? "" : ` Skipped ${skipped}, because you already have a different version.`;
       return `Imported ${file.name}.${note}`;
     }).finally(() => (picker.value = ""));

@@ -1,4 +1,5 @@
 /** Checks a pasted, opened, or linked history in a worker. Nothing is uploaded. */
+import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import { exampleHistory, exampleTransactions } from "./examples.ts";
 import { buildHistoryFragment, decodeHistoryFragment } from "./history-link.ts";
 import { LanesView } from "./lanes-view.ts";
@@ -21,8 +22,9 @@ const maxEditorLength = 100_000;
 
 async function readFile(file: File): Promise<string> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  if (first !== 0x1f || second !== 0x8b) return file.text();
-  return new Response(file.stream().pipeThrough(new DecompressionStream("gzip"))).text();
+  const isGzip = first === 0x1f && second === 0x8b;
+  const content = isGzip ? new Response(file.stream().pipeThrough(new DecompressionStream("gzip"))) : file;
+  return decodeText(new Uint8Array(await content.arrayBuffer()), file.name);
 }
 
 const form = document.querySelector<HTMLElement>(".history-check")!;
@@ -83,15 +85,18 @@ const check = (): void => {
 const openFile = (file: File | undefined): void => {
   if (file === undefined) return;
   showMessage("Reading…");
-  void readFile(file)
-    .catch(() => undefined)
-    .then((text) => {
-      if (text === undefined) return showMessage(`Can’t read ${file.name}. Check that it isn’t corrupt.`);
+  void readFile(file).then(
+    (text) => {
       fileText = text;
       // A large file would make the text box unusable.
       editor.value = text.length > maxEditorLength ? "" : text;
       return check();
-    });
+    },
+    (error: unknown) =>
+      showMessage(
+        error instanceof EncodingError ? error.message : `Can’t read ${file.name}. Check that it isn’t corrupt.`,
+      ),
+  );
 };
 
 const closeFile = (): void => {

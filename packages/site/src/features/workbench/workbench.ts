@@ -1,3 +1,4 @@
+import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import type { Fault } from "@fieldbook/lab";
 import { make, makeButton } from "../../shared/dom.ts";
 import { trackImport } from "../../shared/track-import.ts";
@@ -212,9 +213,14 @@ class Workbench {
   async #open(file: HTMLInputElement): Promise<void> {
     const [selectedFile] = file.files ?? [];
     if (selectedFile === undefined) return;
-    const text = await selectedFile.text();
+    const bytes = new Uint8Array(await selectedFile.arrayBuffer());
     file.value = "";
-    this.#replay(text);
+    try {
+      this.#replay(decodeText(bytes, selectedFile.name));
+    } catch (error) {
+      if (!(error instanceof EncodingError)) throw error;
+      this.#alert.textContent = error.message;
+    }
   }
 
   /** @param text The contents of a saved run. */

@@ -1,5 +1,6 @@
 /** Checks whether a chart's defaults hold with the other values files that it may be deployed with. */
 import { plainDataOf } from "@fieldbook/input";
+import { decodeForScanning, decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { globSync } from "tinyglobby";
@@ -32,7 +33,7 @@ interface Chart {
 export const describeValuesFile = (path: string, label: string): ValuesFile => ({
   path,
   label,
-  keys: readFileSync(path, "utf8").match(/(?<=^\uFEFF?)[\w-]+(?=:)/gm) ?? [],
+  keys: decodeForScanning(readFileSync(path)).match(/^[\w-]+(?=:)/gm) ?? [],
 });
 
 /** The paths that Helm and its test tools reserve. */
@@ -53,10 +54,21 @@ function listValuesFiles({ name, dir, label, defaults }: Chart, outside: readonl
   return [...own, ...outside.filter(fits)].filter(({ keys }) => !keys.includes("apiVersion"));
 }
 
+/** Returns undefined for a file that isn't text, such as one that git-crypt has encrypted. */
+function readIfText(path: string): string | undefined {
+  try {
+    return decodeText(readFileSync(path), path);
+  } catch (error) {
+    if (error instanceof EncodingError) return undefined;
+    throw error;
+  }
+}
+
 /** Returns undefined for a missing, encrypted, or templated file. Like Helm, it lets the last duplicate key win. */
 export function readValues(path: string): Data | undefined {
-  if (!existsSync(path)) return undefined;
-  const document = parseDocument(readFileSync(path, "utf8"), { uniqueKeys: false, logLevel: "error", version: "1.1" });
+  const text = existsSync(path) ? readIfText(path) : undefined;
+  if (text === undefined) return undefined;
+  const document = parseDocument(text, { uniqueKeys: false, logLevel: "error", version: "1.1" });
   // An encrypted file is either one opaque string or, with SOPS, a map with a "sops" key.
   if (document.errors.length > 0 || document.has("sops")) return undefined;
   const data = plainDataOf(document, () => ({ path, line: 1 }));
@@ -68,7 +80,7 @@ function readOverrides({ path }: ValuesFile, { name, defaults }: Chart): string 
   const values = readValues(path);
   if (values === undefined) return undefined;
   const nested = Object.hasOwn(defaults, name) ? undefined : values[name];
-  return nested === undefined ? readFileSync(path, "utf8") : stringify(nested, { version: "1.1" });
+  return nested === undefined ? readIfText(path) : stringify(nested, { version: "1.1" });
 }
 
 function isKept(setting: Fact, facts: readonly Fact[]): boolean {

@@ -1,3 +1,4 @@
+import { decodeText } from "@fieldbook/input/decode-text";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { asText, readDocuments } from "../../input/yaml-documents.ts";
@@ -22,7 +23,7 @@ function readProductionValues(dir: string): string | undefined {
   );
   if (file === undefined || others.length > 0) return undefined;
   const path = join(dir, file);
-  return Object.keys(readValues(path) ?? {}).length > 0 ? readFileSync(path, "utf8") : undefined;
+  return Object.keys(readValues(path) ?? {}).length > 0 ? decodeText(readFileSync(path), path) : undefined;
 }
 
 /** Keeps missing settings from failing, and explains a replica count that's missing. Defaults are meant to be overridden. */
@@ -64,7 +65,7 @@ function renderChart(dir: string, label: string, name: string, values: string): 
  */
 export function readChart(path: string, label: string, otherFiles: readonly ValuesFile[] = []): FileFacts {
   const dir = dirname(path);
-  const metadata = readDocuments(readFileSync(path, "utf8"), label)[0]?.data ?? {};
+  const metadata = readDocuments(decodeText(readFileSync(path), label), label)[0]?.data ?? {};
   if (metadata["type"] === "library") return { facts: [], coveredKinds: new Set(), skipped: [] };
   const name = asText(metadata["name"]);
   const production = readProductionValues(dir);
