@@ -124,7 +124,7 @@ it("every page and anchor from 0.2.0 redirects to one that exists", () => {
   expect(broken).toEqual([]);
 });
 
-it("every heading in 0.9.0's manuals still exists, or has a Renamed comment", () => {
+it("every heading in 0.9.0's user manuals still exists, or has a Renamed comment", () => {
   const released = JSON.parse(read("tests/stored-data/ids/manual-anchors.json")) as Record<string, string>;
   const missing = Object.entries(released).flatMap(([file, anchors]) =>
     (anchors.match(/\S+/g) ?? [])

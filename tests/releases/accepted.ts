@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** A deliberate change since the latest release. The changelog has its upgrade step. */
@@ -9,9 +9,12 @@ interface AcceptedChange {
   readonly cases: Readonly<Record<string, readonly string[]>>;
 }
 
-export const accepted = JSON.parse(
-  readFileSync(join(import.meta.dirname, "testdata", "accepted.json"), "utf8"),
-) as readonly AcceptedChange[];
+const file = join(import.meta.dirname, "testdata", "accepted.json");
+
+export const accepted = JSON.parse(readFileSync(file, "utf8")) as readonly AcceptedChange[];
+
+/** A new recording has every change. */
+export const clearAccepted = (): void => writeFileSync(file, "[]\n");
 
 export const listAcceptedDifferences = (caseName: string): string[] =>
   accepted.flatMap(({ cases }) => cases[caseName] ?? []);

@@ -1,24 +1,15 @@
 import { expect, it } from "vitest";
-import { summarize } from "./summary.ts";
-import { toEntry } from "./to-entry.ts";
+import { assertRan } from "./assert-ran.ts";
 
-const summary = summarize(2, "");
-
-it("records an error in the user's input as a result", () => {
-  expect(toEntry({ summary, stderr: "fieldbook: Can't read a.json: no such file.\n" }, {})).toBe(summary);
+it("accepts an error in the user's input as a result", () => {
+  expect(() => assertRan("fieldbook: Can't read a.json: no such file.\n")).not.toThrow();
 });
 
-it.each(["error: unknown command 'probe'", "error: unknown option '--json'", "no such model"])(
-  "records %j as unsupported",
-  (error) => {
-    const stderr = `${error}\n(use --help)\n`;
-    expect(toEntry({ summary, stderr }, { unsupportedIf: /no such model/ })).toEqual({ unsupported: error });
-  },
-);
-
 it.each([
-  "Error [ERR_MODULE_NOT_FOUND]: Cannot find package 'yaml'",
-  "fieldbook: internal error. TypeError: no such model\n    at run (file:///src/run.ts:3:1)",
-])("rejects a crash: %j", (stderr) => {
-  expect(() => toEntry({ summary, stderr }, { unsupportedIf: /no such model/ })).toThrow("The release crashed");
+  ["error: unknown command 'probe'\n(use --help)\n", "doesn't have the case's command or flag"],
+  ["error: unknown option '--json'\n(use --help)\n", "doesn't have the case's command or flag"],
+  ["Error [ERR_MODULE_NOT_FOUND]: Cannot find package 'yaml'", "The release crashed"],
+  ["fieldbook: internal error. TypeError: no such model\n    at run (file:///src/run.ts:3:1)", "The release crashed"],
+])("rejects %j", (stderr, message) => {
+  expect(() => assertRan(stderr)).toThrow(message);
 });

@@ -1,8 +1,4 @@
-import type { Case } from "./case.ts";
-import type { Run } from "./run-case.ts";
-import type { Summary } from "./summary.ts";
-
-/** The argument parser's errors for a command or flag that a release doesn't have. */
+/** The argument parser's errors for a command or flag that doesn't exist. */
 const unknownArgument = /^error: (?:unknown command|unknown option).*/m;
 
 /** A missing module, Node's report of an uncaught error, or the CLI's report of its own bug. */
@@ -14,12 +10,8 @@ export function assertNoCrash(stderr: string): void {
   if (crash.test(stderr)) throw new Error(`The release crashed. Check its installation.\n${stderr}`);
 }
 
-/** @throws if the release crashed. */
-export function toEntry(
-  { summary, stderr }: Run,
-  { unsupportedIf }: Pick<Case, "unsupportedIf">,
-): Summary | { unsupported: string } {
+/** A crash or an unknown flag also exits with 2, so it could pass for the error that a case expects. */
+export function assertRan(stderr: string): void {
   assertNoCrash(stderr);
-  const error = unknownArgument.exec(stderr) ?? unsupportedIf?.exec(stderr);
-  return error ? { unsupported: error[0] } : summary;
+  if (unknownArgument.test(stderr)) throw new Error(`The CLI doesn't have the case's command or flag.\n${stderr}`);
 }

@@ -1,8 +1,8 @@
-/** A command line and its inputs. Every release runs it the same way, in a temporary directory. */
+/** A command line and its inputs. It runs in a temporary directory. */
 export interface Case {
   /** The arguments, separated by spaces. Use single quotes around one that has a space. `{port}` is a free port. */
   readonly run: string;
-  /** A directory in `testdata/inputs` whose contents are copied first. Files that end in `.gz` are unpacked. */
+  /** A directory to copy files from, relative to `testdata/inputs`. Files that end in `.gz` are unpacked. */
   readonly inputs?: string;
   /** Command lines that prepare the directory. One that ends in `> FILE` saves its output. */
   readonly before?: readonly string[];
@@ -23,19 +23,15 @@ export interface Case {
   readonly opaque?: readonly string[];
   /** Named patterns whose matches are recorded as identifiers, for results that aren't JSON. */
   readonly patterns?: Readonly<Record<string, RegExp>>;
-  /**
-   * The error from releases that had the command and its flags, but not yet this kind of input. It doesn't change how
-   * the case runs, so after you add it, delete those releases' entries and record them again.
-   */
-  readonly unsupportedIf?: RegExp;
-  /** The first release to record. It's only for new commands, and cases that make earlier releases build the whole site. */
-  readonly since?: string;
   /** Programs that must be on the `PATH`. */
   readonly needs?: readonly string[];
 }
 
 /** Cases by name. */
 export type Cases = Readonly<Record<string, Case>>;
+
+/** Returns the `inputs` for a directory of stored data, whose contents `tests/stored-data` checks. */
+export const storedData = (dir: string): string => `../../../stored-data/files/testdata/${dir}`;
 
 export const splitArguments = (line: string): string[] =>
   [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);

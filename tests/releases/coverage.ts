@@ -21,7 +21,7 @@ export const exceptions: readonly Exception[] = [
       ...["site", "pdf", "summary", "epub", "html", "zip", "figures"].map((format) => `publish ${format}`),
     ],
     lacks: ["passing"],
-    because: "They build the whole site, which takes minutes for each release, and they print no JSON.",
+    because: "They build the whole site, which takes minutes, and they print no JSON.",
   },
   {
     commands: ["data move"],

@@ -4,18 +4,19 @@ import { expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { accepted } from "./accepted.ts";
 import { cases } from "./cases/all.ts";
-import { mergeInvocations, readOwnRecordings } from "./own-tests/recording.ts";
-import { readRecording } from "./recordings.ts";
+import { readOwnRecording } from "./own-tests/recording.ts";
+import { readRecording } from "./recording.ts";
 import { hashCase } from "./run-case.ts";
 
 it("was recorded for this version, with today's cases and inputs (see record.ts)", () => {
-  const recorded = Object.entries(readRecording()).map(([name, { input }]) => [name, input]);
+  const recorded = Object.entries(readRecording().cases).map(([name, { input }]) => [name, input]);
   const current = Object.entries(cases).map(([name, testCase]) => [name, hashCase(testCase)]);
+  expect(readRecording().release).toBe(manifest.version);
   expect(Object.fromEntries(recorded)).toEqual(Object.fromEntries(current));
 });
 
 it("gives every accepted difference a case and a reason", () => {
-  const caseNames = new Set([...Object.keys(cases), ...mergeInvocations(readOwnRecordings()).keys()]);
+  const caseNames = new Set([...Object.keys(cases), ...Object.keys(readOwnRecording().invocations)]);
   for (const { because, cases: affected } of accepted) {
     expect(Object.keys(affected).filter((name) => !caseNames.has(name))).toEqual([]);
     expect(because).toMatch(/\w \w.*\.$/);

@@ -2,14 +2,14 @@ import { describe, expect, it } from "vitest";
 import { loadAllCommands } from "../../packages/cli/src/command-reference.ts";
 import { fieldbookCommand } from "../../packages/cli/src/fieldbook.fixture.ts";
 import { listAcceptedDifferences } from "./accepted.ts";
+import { assertRan } from "./assert-ran.ts";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
 import { listDifferences } from "./compare.ts";
 import { exceptions, findCoverageGaps } from "./coverage.ts";
-import { readRecording } from "./recordings.ts";
+import { readRecording } from "./recording.ts";
 import type { Run } from "./run-case.ts";
 import { listMissingPrograms, runCase } from "./run-case.ts";
-import { toEntry } from "./to-entry.ts";
 
 // If a case fails, restore the released behavior, unless users gain from the change. Then list the differences in
 // testdata/accepted.json, and put the upgrade step in the changelog.
@@ -27,10 +27,8 @@ describe("a released command line keeps its exit code, JSON keys, and identifier
     it.skipIf(!isRunnable(testCase)).concurrent(title, async () => {
       const run = await runCase(fieldbookCommand, testCase);
       runs.set(name, run);
-      // A crash or a removed flag also exits with 2, so it could pass for a released error.
-      expect(toEntry(run, {})).toEqual(run.summary);
-      const released = recording[name]!;
-      const differences = "exit" in released ? listDifferences(released, run.summary) : [];
+      assertRan(run.stderr);
+      const differences = listDifferences(recording.cases[name]!, run.summary);
       expect(differences, `fieldbook ${testCase.run}\n${run.stderr}`).toEqual(listAcceptedDifferences(name));
     });
   }

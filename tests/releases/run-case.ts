@@ -37,8 +37,7 @@ const listFiles = (dir: string): string[] =>
 /** Hashes a case and its files, so that an edit can't be compared with a recording of something else. */
 export function hashCase(testCase: Case): string {
   const hash = createHash("sha256");
-  const hashed = { ...testCase, unsupportedIf: undefined };
-  hash.update(JSON.stringify(hashed, (_, value: unknown) => (value instanceof RegExp ? String(value) : value)));
+  hash.update(JSON.stringify(testCase, (_, value: unknown) => (value instanceof RegExp ? String(value) : value)));
   if (testCase.inputs !== undefined) {
     const dir = join(inputsDir, testCase.inputs);
     for (const file of listFiles(dir)) hash.update(`\0${file}\0`).update(fs.readFileSync(join(dir, file)));

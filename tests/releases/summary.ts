@@ -10,7 +10,7 @@ export interface Summary {
   readonly ids: Readonly<Record<string, readonly string[]>>;
   /** The type of each key, such as `null|string`, by its parent's path. `$` is the document, and `[]` an element. */
   readonly keys: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Only recorded for a release's own tests, since 0.7.0. */
+  /** Only recorded for a release's own tests. */
   readonly numbers?: Numbers;
 }
 

@@ -1,20 +1,20 @@
+import { storedData } from "../case.ts";
 import type { Case, Cases } from "../case.ts";
 
 const checkDrill = (file: string): Case => ({
-  inputs: "drill",
+  inputs: storedData("drill"),
   run: `drill check ${file} --runs 1 --json`,
-  unsupportedIf: /unknown key "description"/,
 });
 
 const newEdition = "edition new fresh --title Ours --owner Us";
 const onNewEdition = (run: string): Case => ({ before: [newEdition], run });
 
 /** A database that 0.5.0 wrote, with one account and one thread. */
-const team = { inputs: "data", env: { FIELDBOOK_DATA: "{dir}/team" } };
+const team = { inputs: storedData("data"), env: { FIELDBOOK_DATA: "{dir}/team" } };
 
 /** Restores the same account and thread from a backup in the first release's format. */
 const restore = "data restore first-release.sqlite";
-const restored = { inputs: "data", before: [restore] };
+const restored = { inputs: storedData("data"), before: [restore] };
 
 export const handbookCases: Cases = {
   "drill-fair": checkDrill("fair.drill.yaml"),
@@ -24,12 +24,11 @@ export const handbookCases: Cases = {
   "verify-unknown-claim": { run: "verify missing --json" },
   "doctor-chapter": {
     run: "doctor physics/replication --today 2026-12-31 --json",
-    unsupportedIf: /There is no chapter "physics\/replication"/,
   },
   "doctor-unknown-ring": { run: "doctor --ring missing --json" },
 
   "edition-new": { run: newEdition, output: "fresh/edition.yaml", patterns: { keys: /^(\w+):/gm } },
-  "edition-new-existing": { inputs: "edition", run: "edition new ours --title Ours --owner Us" },
+  "edition-new-existing": { inputs: storedData("edition"), run: "edition new ours --title Ours --owner Us" },
   "edition-pin": onNewEdition("edition pin fresh"),
   "edition-pin-missing": { run: "edition pin missing" },
   "edition-blocks": { run: "edition blocks operate/fleet", patterns: { heading: /#the-reconnect-storm\b/g } },
@@ -38,12 +37,12 @@ export const handbookCases: Cases = {
   "edition-status-missing": { run: "edition status missing --json" },
   "edition-verify": onNewEdition("edition verify fresh --threads 1 --json"),
   "edition-verify-missing": { run: "edition verify missing --json" },
-  "edition-check": { inputs: "edition", run: "edition check ours" },
+  "edition-check": { inputs: storedData("edition"), run: "edition check ours" },
   "edition-check-missing": { run: "edition check missing" },
   "edition-build-missing": { run: "edition build missing -o site" },
 
   "propose-rewritten-sentence": {
-    inputs: "edition",
+    inputs: storedData("edition"),
     run: "propose rewritten-sentence.json --edition ours -o fix.patch",
     output: "fix.patch",
     patterns: { changes: /^[+-]\w.*/gm },
@@ -60,18 +59,17 @@ export const handbookCases: Cases = {
   "open-site": { inputs: "site", run: "open site --port {port}", get: ["/", "/missing/"] },
   "open-no-site": { run: "open . --port {port}", get: ["/"] },
   "open-recipe": {
-    since: "0.5.0",
     run: "open --port {port}",
     get: ["/recipes/robust/regions-and-recovery/archive.conf", "/api/v1/threads"],
     patterns: { settings: /\\n(archive_\w+) = /g },
   },
-  "open-team-data": { ...team, since: "0.5.0", run: "open --port {port}", get: ["/api/v1/threads"] },
+  "open-team-data": { ...team, run: "open --port {port}", get: ["/api/v1/threads"] },
   "serve-site": { inputs: "site", run: "serve site --port {port}", get: ["/", "/api/v1/threads"] },
   "serve-no-site": { run: "serve . --port {port}", get: ["/"] },
 
   "data-backup": { ...restored, run: "data backup -o team.backup" },
   "data-backup-no-data": { run: "data backup -o team.backup" },
-  "data-restore": { inputs: "data", run: restore },
+  "data-restore": { inputs: storedData("data"), run: restore },
   "data-restore-missing-file": { run: "data restore missing.backup" },
   "data-export": { ...restored, run: "data export --format json -o threads.json", output: "threads.json" },
   "data-export-no-data": { run: "data export --format json -o threads.json" },

@@ -1,3 +1,4 @@
+import { storedData } from "../case.ts";
 import type { Case, Cases } from "../case.ts";
 
 const probe = (requests: string, ...needs: string[]): Case => ({
@@ -20,10 +21,7 @@ const backtest = (args: string): Case => ({
   run: `slo backtest ${args} --json`,
   values: ["$.objectives[].results[].alerts[].alert.name"],
 });
-const backtestRules = (file: string): Case => ({
-  ...backtest(`${file} --history history.json`),
-  unsupportedIf: /There is no objective/,
-});
+const backtestRules = (file: string): Case => backtest(`${file} --history history.json`);
 const ready = (today: string): Case => ({ inputs: "ready", run: `ready --folder fieldbook --today ${today} --json` });
 
 export const serviceCases: Cases = {
@@ -35,19 +33,22 @@ export const serviceCases: Cases = {
   "faults-timeout": faults("--env TIMEOUT_MS=300 --deadline 3s"),
   "faults-no-timeout": faults("--deadline 1s"),
 
-  "simulate-graph": { inputs: "graphs", run: "simulate storm.yaml --runs 1 --json" },
+  "simulate-graph": { inputs: storedData("graphs"), run: "simulate storm.yaml --runs 1 --json" },
   "simulate-comparison": {
-    inputs: "graphs",
+    inputs: storedData("graphs"),
     run: "simulate storm.yaml --set services.api.instances=2 --runs 1 --json",
   },
   "simulate-openmetrics": {
-    inputs: "graphs",
+    inputs: storedData("graphs"),
     run: "simulate storm.yaml --format openmetrics",
     patterns: { metrics: /^# TYPE (.+)$/gm, labels: /[{,](\w+)=/g },
   },
-  "simulate-unknown-service": { inputs: "graphs", run: "simulate unknown-service.yaml --json" },
-  "weak-spots-retry-storm": { inputs: "graphs", run: "simulate storm.yaml --weak-spots --threads 1 --json" },
-  "weak-spots-week": { inputs: "graphs", run: "simulate week.yaml --weak-spots --threads 1 --json" },
+  "simulate-unknown-service": { inputs: storedData("graphs"), run: "simulate unknown-service.yaml --json" },
+  "weak-spots-retry-storm": {
+    inputs: storedData("graphs"),
+    run: "simulate storm.yaml --weak-spots --threads 1 --json",
+  },
+  "weak-spots-week": { inputs: storedData("graphs"), run: "simulate week.yaml --weak-spots --threads 1 --json" },
 
   "import-compose": { inputs: "import", run: "import compose.yaml --json" },
   "import-jaeger": { inputs: "import", run: "import jaeger.json --json" },
@@ -91,16 +92,14 @@ export const serviceCases: Cases = {
   "delivery-no-repository": { run: `delivery --repo missing ${november}` },
 
   "rehearse-list": {
-    since: "0.7.0",
     run: "rehearse --json",
     values: ["$.incidents[].name"],
     opaque: ["$.incidents[].missingPackages"],
   },
   "rehearse-runbook": {
-    since: "0.7.0",
     run: "rehearse redis-full --runbook --seed 0 --json",
     opaque: ["$.runs[].steps"],
     needs: ["redis-server"],
   },
-  "rehearse-unknown": { since: "0.7.0", run: "rehearse missing --json" },
+  "rehearse-unknown": { run: "rehearse missing --json" },
 };

@@ -4,7 +4,6 @@ const test = "test --bin ./node.mjs --node-count 2 --time-limit 1 --rate 20 --js
 const buggyRaft = "raft --mutant vote-not-durable";
 const campaign = (options: string): string => `campaign ${options} --threads 1 --json`;
 const saveCounterexample = `shrink ${buggyRaft} --budget 50 --save saved.json`;
-const noMergeCommand = /too many arguments for 'campaign'/;
 const messages = [
   { type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0", "n1", "n2"] },
   { type: "read", msg_id: 2, key: 1 },
@@ -26,12 +25,10 @@ export const systemCases: Cases = {
   "check-write-skew": {
     inputs: "check",
     run: "check write-skew.edn -m list-append --consistency serializable --json",
-    unsupportedIf: /There is no model "list-append"/,
   },
   "check-own-model": {
     inputs: "check",
     run: "check tickets.jsonl --model ./tickets.mjs --json",
-    unsupportedIf: /There is no model "\.\/tickets\.mjs"/,
   },
   "check-unknown-model": { inputs: "check", run: "check cas.edn --model regster --json" },
   "check-missing-file": { run: "check missing.edn --model register --json" },
@@ -39,7 +36,7 @@ export const systemCases: Cases = {
   "database-sqlite": { run: "database sqlite --json", opaque: ["$.results[].history"] },
   "database-unknown-product": { run: "database missing --json" },
 
-  "run-raft": { run: "run raft --runs 1 --json", unsupportedIf: /"raft" is a system, not an experiment/ },
+  "run-raft": { run: "run raft --runs 1 --json" },
   "run-unknown-experiment": { run: "run missing --json" },
 
   "campaign-correct": { run: campaign("raft --runs 5") },
@@ -47,9 +44,8 @@ export const systemCases: Cases = {
   "campaign-merge": {
     before: [`${campaign("raft --runs 5")} > a.json`],
     run: "campaign merge a.json --json",
-    unsupportedIf: noMergeCommand,
   },
-  "campaign-merge-missing-file": { run: "campaign merge a.json b.json --json", unsupportedIf: noMergeCommand },
+  "campaign-merge-missing-file": { run: "campaign merge a.json b.json --json" },
 
   "shrink-correct": { run: "shrink raft --runs 10 --json" },
   "shrink-mutant": { run: `shrink ${buggyRaft} --budget 50 --json` },

@@ -31,7 +31,7 @@ export const replayedCommands = ["check", "delivery", "import", "ready", "simula
 export const isReplayed = (args: readonly string[]): boolean =>
   replayedCommands.includes(args[0] ?? "") && !args.includes("--weak-spots");
 
-/** Returns the name that accepted.json uses, such as `slo-1a2b3c4d`. It's the same in every release with these inputs. */
+/** Returns the name that accepted.json uses, such as `slo-1a2b3c4d`. */
 export const nameInvocation = ({ args, before, files }: Omit<Invocation, "now">): string =>
   `${args[0]}-${createHash("sha256")
     .update(JSON.stringify([args, before, files]))

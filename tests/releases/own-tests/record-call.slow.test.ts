@@ -18,7 +18,7 @@ writeTempFile("unrelated.txt", "Another test's file.");
 async function record(args: readonly string[], seen: { exit: number; stderr: string }) {
   const inputs = readInputs(args, repoPath(), dir);
   if ("skipped" in inputs) return [inputs];
-  return recordCall({ ...inputs, source: "a test", seen }, replayer, () => "2026-12-01T00:00:00Z");
+  return recordCall({ ...inputs, source: "a test", seen }, replayer, "2026-12-01T00:00:00Z");
 }
 
 it("records a call as JSON, with only its own files and no local path", async () => {

@@ -18,18 +18,14 @@ function matchesTest({ exit, stderr }: Output, { seen }: CapturedCall): boolean 
  * Runs a call again in an empty directory, with only its recorded files. It's kept if the release still does what the
  * test saw, which shows that it needs nothing else.
  *
- * @param getTime Returns the time to stop the clock at.
+ * @param now The time to stop the clock at.
  */
-export async function recordCall(
-  call: CapturedCall,
-  replayer: Replayer,
-  getTime: (invocation: Omit<Invocation, "now">) => string,
-): Promise<Outcome[]> {
+export async function recordCall(call: CapturedCall, replayer: Replayer, now: string): Promise<Outcome[]> {
   const { args, source } = call;
   if (args[0] === "check" && args.some((arg) => ["--timeout", "--memory"].includes(arg)))
     return [{ skipped: "has a time or memory limit" }];
   const run = async (line: Omit<Invocation, "now">) => {
-    const invocation = { ...line, now: getTime(line) };
+    const invocation = { ...line, now };
     const output = await replayer.run(invocation);
     return { output, toRecord: () => ({ ...invocation, source, result: summarizeOutput(output) }) };
   };

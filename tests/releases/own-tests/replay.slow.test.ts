@@ -1,17 +1,15 @@
 import { afterAll, describe, expect, it } from "vitest";
-import manifest from "../../../package.json" with { type: "json" };
 import { repoPath } from "../../../tools/shared/paths.mjs";
 import { listAcceptedDifferences } from "../accepted.ts";
 import { listDifferences } from "../compare.ts";
-import { mergeInvocations, readOwnRecordings } from "./recording.ts";
+import { readOwnRecording } from "./recording.ts";
 import { startReplayer } from "./replayer.ts";
 import { summarizeOutput } from "./summarize-output.ts";
 
 // If a test fails, restore the released behavior, unless users gain from the change. Then list the differences in
 // testdata/accepted.json, with the first word of the test's title as the case.
 
-const recordings = readOwnRecordings();
-const { results } = recordings.get(manifest.version)!;
+const { invocations, results } = readOwnRecording();
 
 const replayer = startReplayer(repoPath());
 afterAll(() => replayer[Symbol.dispose]());
@@ -20,7 +18,7 @@ describe(
   "a command line from a release's own tests keeps its exit code, JSON keys, verdicts, and numbers",
   { timeout: 290_000 },
   () => {
-    for (const [name, invocation] of mergeInvocations(recordings)) {
+    for (const [name, invocation] of Object.entries(invocations)) {
       it(`${name} ${invocation.source}`, async () => {
         const output = await replayer.run(invocation);
         const differences = listDifferences(results[name]!, summarizeOutput(output));

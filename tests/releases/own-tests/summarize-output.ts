@@ -1,6 +1,6 @@
 import { parseJson, summarize } from "../summary.ts";
 import type { Summary } from "../summary.ts";
-import { assertNoCrash } from "../to-entry.ts";
+import { assertNoCrash } from "../assert-ran.ts";
 import type { Output } from "./invocation.ts";
 import { findName, listNumbers } from "./list-numbers.ts";
 

@@ -21,7 +21,6 @@ import { buildShortBookPage } from "../../../packages/site/src/build/pages/short
 import { buildSummaryPage } from "../../../packages/site/src/build/pages/summary-pages.ts";
 import { buildUnitPages } from "../../../packages/site/src/build/pages/unit-pages.ts";
 import { buildVersionPages } from "../../../packages/site/src/build/pages/version-pages.ts";
-import { compareReleases } from "../../releases/recordings.ts";
 import type { ReleasedBook } from "./record.ts";
 
 /*
@@ -35,7 +34,7 @@ const booksDir = import.meta.dirname;
 /** Oldest first. */
 const recordings = readdirSync(booksDir)
   .filter((name) => name.endsWith(".br"))
-  .toSorted(compareReleases);
+  .toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
 const readRecording = (name: string) =>
   JSON.parse(brotliDecompressSync(readFileSync(join(booksDir, name))).toString()) as ReleasedBook;
 const why = "Ours.";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { parseId, readSection } from "../../../packages/cli/src/commands/docs/look-up.ts";
 import { readOwnDocs } from "../../../packages/cli/src/commands/docs/own-docs.ts";
 import { isUserError } from "../../../packages/cli/src/terminal.ts";
-import { readOwnRecordings } from "./recording.ts";
+import anchorsByPage from "./docs-ids.json" with { type: "json" };
 
 const docs = await readOwnDocs();
 
@@ -19,8 +19,11 @@ function printsSection(input: string): boolean {
 
 // To fix a chapter's ID, use `formerly` or `moved`. For a manual's, put `<!-- Renamed: OLD NEW -->` on its page.
 it("prints every page and section that any release's docs listed", { timeout: 290_000 }, () => {
-  const ids = new Set([...readOwnRecordings().values()].flatMap(({ docsIds }) => docsIds));
-  expect(ids.size).toBeGreaterThan(2_000);
+  const ids = Object.entries(anchorsByPage).flatMap(([page, anchors]) => [
+    page,
+    ...(anchors.match(/\S+/g) ?? []).map((anchor) => `${page}#${anchor}`),
+  ]);
+  expect(ids.length).toBeGreaterThan(2_000);
   expect(printsSection("physics/replication#no-such-section")).toBe(false);
-  expect([...ids].filter((id) => !printsSection(id))).toEqual([]);
+  expect(ids.filter((id) => !printsSection(id))).toEqual([]);
 });
