@@ -49,7 +49,7 @@ interface BlockBase {
 export interface AnswerMetadata {
   /** The file's name. It's the heading's ID too, whatever the title says. */
   readonly id: string;
-  /** The answer's previously released title. Search still matches it, and editions' pins made with it stay current. */
+  /** The answer's former title. Search still matches it, and editions' pins made with it stay current. */
   readonly formerTitle?: string | undefined;
   readonly topic: string | undefined;
   /** The exact error messages that the answer explains. */
@@ -91,7 +91,7 @@ export interface ClaimBlock extends BlockBase {
 
 /** An item in a manager's checklist. */
 export interface Check {
-  /** Unique in the chapter. Chosen by the author, so it survives rewording. Legacy boxes use a hash of the text. */
+  /** Unique in the chapter. Chosen by the author, so it survives rewording. A box without a headline uses its text's hash. */
   readonly id: string;
   readonly text: string;
   /** The evidence that the item is satisfied. */
@@ -107,7 +107,7 @@ export interface LensBlock extends BlockBase {
   readonly form?: "brief" | "decision";
   readonly blocks: readonly TextBlock[];
   readonly checks: readonly Check[];
-  /** The manager's question or the executive's takeaway, which is also the first block. Absent in legacy boxes. */
+  /** The manager's question or the executive's takeaway, which is also the first block. Absent in a free-form box. */
   readonly headline?: string;
   /** The claim whose figure the executive sees. */
   readonly picture?: string;

@@ -1,5 +1,5 @@
 /**
- * Up to 0.10.0, the database, mail, and SSO settings had no prefix. Those names are usually another application's, so
+ * The database, mail, and SSO settings' former names have no prefix. They're usually another application's, so
  * they configure nothing. They only stop a command that would otherwise go on without a team's data or settings.
  */
 import { isUserError } from "@fieldbook/kernel";
@@ -68,7 +68,7 @@ export function assertRenamed(environment: Environment): void {
   );
 }
 
-/** Returns the PostgreSQL database that 0.10.0 would have used. */
+/** Returns the PostgreSQL database that the unprefixed setting names. */
 function readOldDatabaseUrl(environment: Environment): string | undefined {
   const url = createSettingReader(environment, ["DATABASE_URL"])("DATABASE_URL");
   return url !== undefined && isPostgresUrl(url) ? url : undefined;
@@ -81,7 +81,7 @@ async function findReasonToStop(environment: Environment): Promise<string | unde
     url = readOldDatabaseUrl(environment);
     if (url === undefined) return undefined;
     const store = await (await import("./data/inspect-store.ts")).inspectOldDatabase(url);
-    // Up to 0.9.0, several commands left empty tables in other applications' databases.
+    // Another application's database can have empty tables of ours.
     if (store === undefined || !(store.hasAccounts || store.hasContent)) return undefined;
     return `The database in DATABASE_URL (${withoutPassword(url)}) has Fieldbook's threads or accounts.`;
   } catch (error) {

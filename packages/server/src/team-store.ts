@@ -98,7 +98,7 @@ async function assertRecordedStore(location: StoreLocation, { id, postgres }: St
   reject(location, `${teamData}, but ${describeStore(location)} has ${contents}.`, fixes);
 }
 
-/** Up to 0.10.0, nothing recorded the store, so this looks for signs of a team that the configured store doesn't have. */
+/** Without a record of the store, this looks for signs of a team that the configured store doesn't have. */
 async function assertUnrecordedStore(location: StoreLocation, hasAccounts: boolean): Promise<void> {
   const { dataDir, databaseUrl } = location;
   if (databaseUrl !== undefined && (await findStore({ dataDir }))?.hasAccounts === true) {

@@ -78,7 +78,8 @@ it("checks a drill", async () => {
     "1",
     "--json",
   );
-  expect([code, out]).toEqual([0, expect.stringContaining("no-index")]);
+  const sweeps = [{ winners: ["Roll back the last shop deploy"] }];
+  expect([code, JSON.parse(out)]).toMatchObject([0, [{ fair: true, sweeps }]]);
 });
 
 it("applies a suggestion that was exported as JSON to an edition's page", async () => {

@@ -69,7 +69,7 @@ export function pinTerm({ term, definition }: Omit<Term, "key">): PinnedText {
   return { hash: hashContent("term", text), text };
 }
 
-/** @param pin An existing pin. Through 0.5.0, titles ended with how much was read, and those pins still fit. */
+/** @param pin An existing pin. It also fits if it was made for a title that ends with how much was read. */
 export function pinSource({ authors, title, reading, container, year, link }: Source, pin?: string): PinnedText {
   const pinWithTitle = (fullTitle: string): PinnedText => {
     const text = `${authors.join(", ")} (${year}). ${fullTitle}. ${container}. ${link}`;

@@ -251,10 +251,10 @@ function readHeadingId(heading: Heading): void {
   const last = heading.children.at(-1);
   const match = last?.type === "text" ? /\{:? *#([\p{L}\p{N}_.:-]+) *\}$/u.exec(last.value) : null;
   if (last?.type !== "text" || match === null) return;
-  // Earlier releases made the braces part of the heading's ID, and links may still use it.
-  const released = slugify(toCanonicalText(heading));
+  // Existing links may use an ID that includes the text in braces.
+  const fullId = slugify(toCanonicalText(heading));
   last.value = last.value.slice(0, match.index).trimEnd();
-  const ids = [authorIdPrefix + match[1]!, released].filter((id) => id !== slugify(toCanonicalText(heading)));
+  const ids = [authorIdPrefix + match[1]!, fullId].filter((id) => id !== slugify(toCanonicalText(heading)));
   heading.children.unshift(...ids.map((id) => htmlElement("span", { id }, [])));
 }
 

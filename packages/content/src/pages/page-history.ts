@@ -89,8 +89,8 @@ export class PageHistory {
   }
 
   /**
-   * Whether a renamed page keeps this former ID. 0.5.0 gave it to the next file with that name, and those URLs have to
-   * stay. It also rejected `company`, so a rename in a commit that has that key was never published that way.
+   * Whether a renamed page keeps this former ID. In an edition without `company`, the ID may have been published for the
+   * next file with that name, and that URL has to stay. That never happened to a rename in a commit that has the key.
    */
   isReserved(id: string, { redirects } = this.#current): boolean {
     const commit = redirects.get(id)?.commit;

@@ -135,7 +135,7 @@ export class PageIdentities {
         const version = this.#findVersion(page);
         const origin = version?.lineage.origins[0];
         const origins = (lineages.get(id) ?? []).flatMap((lineage) => lineage?.origins ?? []);
-        // 0.6.0 gave a new page the origin of a deleted one with its name, so its form of an origin proves nothing here.
+        // A new page can have the `HASH:PATH` origin of a deleted one with its name, so that form proves nothing here.
         const predecessors = [id, toPageId(page.source.file), ...(formerIds.get(id) ?? [])]
           .flatMap((name) => departures.get(name) ?? [])
           .flatMap(({ lineage }) => (this.#currentIds.get(lineage) === id ? [] : lineage.origins.slice(0, 1)));

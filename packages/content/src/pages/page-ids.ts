@@ -48,7 +48,7 @@ export function assignPageIds(
   const ids = new Map<string, string>();
   for (const file of oldestFirst.toSorted((a, b) => rank(a) - rank(b))) {
     const toId = (name: string): string => toPageId(name, (plain) => taken.has(plain));
-    // 0.6.0 hashed the name as it was on disk.
+    // A published ID can be the hash of the name as it's spelled on disk.
     const id = published.has(toId(file)) ? toId(file) : toId(spell(file));
     taken.add(id);
     ids.set(file, id);

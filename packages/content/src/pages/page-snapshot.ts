@@ -4,8 +4,8 @@ import type { Commit } from "./git-log.ts";
 /** One page, under all of its names. */
 export interface Lineage {
   /**
-   * The commit and path that created it, as `HASH:./PATH` and then as `HASH:PATH`, which 0.6.0 stored. They differ
-   * because 0.6.0 also gave its form to any later page with that path. Empty until it's committed.
+   * The commit and path that created it, as `HASH:./PATH` and then as `HASH:PATH`. A database can have either,
+   * but the second form may also belong to any later page with that path. Empty until it's committed.
    */
   readonly origins: readonly string[];
   /** Higher for a page that was added later. */

@@ -79,7 +79,7 @@ export interface MovedTarget {
 export interface Merge {
   readonly from: MovedTarget;
   readonly into: MovedTarget;
-  /** The title that it was last released with. */
+  /** Its title before the merge. */
   readonly title: string;
   readonly topic: string | undefined;
 }

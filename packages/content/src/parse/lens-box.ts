@@ -5,8 +5,8 @@ import type { LensBlock } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import { locateNode } from "./markdown.ts";
 
-/** Word limits for legacy boxes. Boxes with a headline have per-part limits instead. */
-const legacyWordLimits = { manager: 150, executive: 60 } as const;
+/** Word limits for free-form boxes. Boxes with a headline have per-part limits instead. */
+const freeFormWordLimits = { manager: 150, executive: 60 } as const;
 const headlineBoxWordLimits = { manager: 280, executive: 100 } as const;
 
 /**
@@ -18,7 +18,7 @@ const headlineBoxWordLimits = { manager: 280, executive: 100 } as const;
 export function checkLensBox(box: LensBlock, path: string): void {
   const location = { path, line: box.line };
   const words = countWords(box.text);
-  const limit = (box.headline === undefined ? legacyWordLimits : headlineBoxWordLimits)[box.for];
+  const limit = (box.headline === undefined ? freeFormWordLimits : headlineBoxWordLimits)[box.for];
   if (words > limit) {
     throw new ContentError(location, `The ${box.for} box has ${words} words.`, `The limit is ${limit}. Shorten it.`);
   }

@@ -30,7 +30,7 @@ export const findHeadline = (box: ContainerDirective): Paragraph | undefined => 
 };
 
 /**
- * Parses a box. A box without a headline uses the legacy format: free-form text with a checklist.
+ * Parses a box. A box without a headline has free-form text and a checklist.
  *
  * @throws ContentError
  */
@@ -67,7 +67,7 @@ export function readBox(
     : { headline: text, ...readExecutive(headline, rest, picture, location, path) };
 }
 
-/** A legacy checklist item is identified by its text. */
+/** A free-form box's checklist item is identified by its text. */
 function toPlainCheck(item: ListItem): Check {
   const text = toCanonicalText(item);
   return { id: `c-${hashContent("check", text)}`, text, evidence: undefined };
@@ -186,8 +186,8 @@ function splitEvidence(
 
 const executiveLines = ["Cost", "Ask", "A good answer"] as const;
 
-/** Chapters written for earlier releases say "Price". */
-const legacyCostLabel = "Price";
+/** An edition's chapters can use this label for "Cost". */
+const formerCostLabel = "Price";
 
 const formatLabels = (labels: readonly string[]): string => labels.map((label) => `- ${label}: …`).join(", ");
 
@@ -197,7 +197,7 @@ export function readLabeledLines(list: List, expectedLabels: readonly string[], 
   const items = list.children.map((item, index): ListItem => {
     const [paragraph] = item.children;
     const expected = expectedLabels[index];
-    const pattern = new RegExp(`^(${expected === "Cost" ? `Cost|${legacyCostLabel}` : (expected ?? "-")}): +`);
+    const pattern = new RegExp(`^(${expected === "Cost" ? `Cost|${formerCostLabel}` : (expected ?? "-")}): +`);
     const { label, rest: description } =
       paragraph?.type === "paragraph" ? splitLabel(paragraph, pattern) : { label: undefined, rest: [] };
     if (label === undefined || expected === undefined || paragraph?.type !== "paragraph") {

@@ -18,7 +18,7 @@ export type RenderNode = (node: RootContent) => Element;
 
 const titles = { manager: "For the manager", executive: "For the executive" } as const;
 
-/** Renders a manager or executive box, in either the legacy or the current format. */
+/** Renders a manager or executive box, with or without a headline. */
 export function renderBox(box: LensBlock, renderNode: RenderNode, options: BoxOptions): Element {
   const titleId = `${box.id}-title`;
   const title = element("p", { id: titleId, className: ["lens-box-title"] }, [text(titles[box.for])]);

@@ -114,7 +114,7 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     const id = section === intro ? page : `${page}#${takeAnchor(section.heading, notes.id)}`;
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     if (section.depth <= 3) isEmergency = notes.isEmergency;
-    // A handbook that 0.6.0 built has no notes.
+    // A site's pages may have no notes, and then only its position marks an answer.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
       ? { company: author, ...(isDemoted && { isDemoted }) }

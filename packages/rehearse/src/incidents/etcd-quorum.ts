@@ -13,7 +13,7 @@ import type { Choices, Incident } from "../incident.ts";
 import { onHost } from "../sandbox/hosts.ts";
 import { teaching } from "../teaching/etcd-quorum.ts";
 
-/** A voter's name and Raft index, in a row of etcdctl's status table, or as copies of the 0.7.0 runbook print them. */
+/** A voter's name and Raft index, in a row of etcdctl's status table, or in the lines that a user's copy of the runbook prints. */
 const voterPatterns = [
   // Newer builds of etcdctl draw their borders with "│".
   /^[|│] +http:\/\/(etcd\d):2379 +[|│].* false +[|│] +\d+ +[|│] +(\d+) +[|│]/gmu,

@@ -16,7 +16,7 @@ export interface UserTable {
   readonly id: string;
   /** Unique, with ASCII letters in lowercase. */
   readonly email: string;
-  /** Required by better-auth, and unused. Earlier releases also set it to approve an SSO link. */
+  /** Required by better-auth. Only the migration to `sso_approval` reads it. */
   readonly emailVerified: boolean | 0 | 1;
   readonly name: string;
   readonly role: Role;
@@ -31,7 +31,7 @@ export interface SessionTable {
   readonly token: string;
   /** Shown in the session list. */
   readonly userAgent: string | null;
-  /** Our column: "oidc" if SSO started the session. Null for a password, and for sessions from earlier releases. */
+  /** Our column: "oidc" if SSO started the session. Null for a password, or if it wasn't recorded. */
   readonly provider: string | null;
   readonly createdAt: Date | string;
   readonly expiresAt: Date | string;
@@ -81,7 +81,7 @@ export interface ApiTokenTable {
   readonly scope: TokenScope;
   readonly created_at: number;
   readonly used_at: number | null;
-  /** Null for tokens from earlier releases, which never expire. */
+  /** Null for a token that never expires. Every new token does. */
   readonly expires_at: number | null;
 }
 
@@ -110,7 +110,7 @@ export interface FailedSignInTable {
 /** An owner's one-time approval to link an SSO identity to an existing account. */
 interface SsoApprovalTable {
   readonly user_id: string;
-  /** Null for an approval migrated from an earlier release. */
+  /** Null for an approval that a migration created. */
   readonly approved_by: string | null;
   readonly expires_at: number;
 }
@@ -118,7 +118,7 @@ interface SsoApprovalTable {
 /** The SSO identity or address of a blocked person who has no account. */
 interface BlockedIdentityTable {
   readonly identity_hash: string;
-  /** Empty, except in rows from earlier releases. */
+  /** Empty in new rows. */
   readonly user_id: string;
 }
 
@@ -204,7 +204,7 @@ const tokenExpiry: Migration = {
   name: "0102-access-ends",
   up: async (db) => {
     await db.schema.alterTable("api_token").addColumn("expires_at", "bigint").execute();
-    // Earlier releases stored the provider's tokens but never used them.
+    // Nothing uses the provider's tokens.
     await sql`update account set "accessToken" = null, "refreshToken" = null, "idToken" = null`.execute(db);
   },
 };
@@ -233,7 +233,7 @@ const ssoApprovals: Migration = {
       .addColumn("approved_by", "text")
       .addColumn("expires_at", "bigint", (column) => column.notNull())
       .execute();
-    // Earlier releases recorded a pending approval as a verified address without a link.
+    // Without this table, a pending approval is a verified address that has no link.
     await sql`insert into sso_approval (user_id, expires_at)
       select id, ${sql.lit(Date.now() + ssoApprovalMs)} from "user"
       where "emailVerified" and id not in (select "userId" from account where "providerId" = 'oidc')`.execute(db);

@@ -68,7 +68,7 @@ export async function findDenial(
 ): Promise<Denial | undefined> {
   if (readClaim(profile, "email").trim() === "") return "no_email";
   const email = readEmail(profile);
-  // Earlier releases accepted malformed addresses, and those accounts keep working.
+  // An existing account keeps working, even if its address is malformed.
   if (email === "" && user === undefined) return "malformed_email";
   if (user?.role === "owner") return undefined;
   if (isOutsideDomains(rules, email)) return "wrong_domain";

@@ -15,7 +15,7 @@ export interface ApiTokenSummary {
   readonly since: number;
   /** Accurate to a minute. */
   readonly usedAt: number | null;
-  /** Null for tokens from earlier releases, which never expire. */
+  /** Null for a token that never expires. Every new token does. */
   readonly expiresAt: number | null;
 }
 

@@ -15,7 +15,7 @@ export const hashIdentity = (accountId: string): string => hashSecret(accountId)
 
 export const hashAddress = (email: string): string => hashSecret(`address=${email}`);
 
-/** Links from earlier releases hold only the subject. */
+/** A link that isn't bound to an issuer holds only the subject. */
 const hashProfile = (profile: Profile): readonly string[] => [
   hashIdentity(getIdentity(profile)),
   hashIdentity(readClaim(profile, "sub")),

@@ -17,7 +17,7 @@ import type { Profile } from "./provider-profile.ts";
 import { findClaim, hasGroupOverage, readClaim, readEmail, readName } from "./provider-profile.ts";
 import { createSignIn, ignoreClientError } from "./sign-in.ts";
 import type { SignIn, SignInSettings } from "./sign-in.ts";
-import { bindLegacyLinks, getIdentity, hasLinks, linkIfApproved } from "./sso-links.ts";
+import { bindLinksToIssuer, getIdentity, hasLinks, linkIfApproved } from "./sso-links.ts";
 import { denials, explainProviderError, groupOverage } from "./sso-failures.ts";
 import type { Denial } from "./sso-failures.ts";
 import { buildSignInUrl } from "./return-url.ts";
@@ -91,7 +91,7 @@ export class SingleSignOn {
   async #discover(): Promise<SignIn> {
     const client = await OidcClient.discover(this.#settings.oidc, this.#roleClaim);
     await this.#checkIssuer(client);
-    const usersWithMultipleLinks = await bindLegacyLinks(this.#store, client.issuer);
+    const usersWithMultipleLinks = await bindLinksToIssuer(this.#store, client.issuer);
     if (usersWithMultipleLinks.length > 0) {
       const pages = usersWithMultipleLinks.map((id) => `/people/${id}/`).join(", ");
       this.#onError(
@@ -160,7 +160,7 @@ export class SingleSignOn {
     if (hasExpectedIssuer) return;
     const isPinned = this.#settings.oidc.issuer !== undefined;
     const problem = `${isPinned ? "FIELDBOOK_OIDC_ISSUER" : "FIELDBOOK_OIDC_DISCOVERY_URL"} doesn't match the issuer in the discovery document, ${JSON.stringify(issuer)}. If that's your provider, set FIELDBOOK_OIDC_ISSUER to it.`;
-    // Earlier releases accepted an alias, and an upgrade mustn't lock out the users who signed in through it.
+    // Existing links show that users signed in through this alias, and they mustn't be locked out.
     if (isPinned || !(await hasLinks(this.#store, issuer))) throw new ProviderError(problem);
     this.#onError(problem);
   }

@@ -18,7 +18,7 @@ const formatIssuerPrefix = (issuer: string): string => `iss=${encodeURIComponent
 export const getIdentity = (profile: Profile): string =>
   formatIssuerPrefix(readClaim(profile, "iss")) + readClaim(profile, "sub");
 
-/** Links from earlier releases hold only the subject, until `bindLegacyLinks` runs. */
+/** A stored link may hold only the subject, until `bindLinksToIssuer` runs. */
 export const hasIssuer = (accountId: string): boolean => /^iss=.* sub=/.test(accountId);
 
 /** Reports whether any user is linked to the issuer. Links that predate stored issuers count for every issuer. */
@@ -29,12 +29,12 @@ export async function hasLinks(store: Store, issuer: string): Promise<boolean> {
 }
 
 /**
- * Binds links from earlier releases, which stored only the subject, to the configured issuer. This can't be a schema
- * migration because the issuer is known only after discovery.
+ * Binds the links that hold only a subject to the configured issuer. This can't be a schema migration
+ * because the issuer is known only after discovery.
  *
- * @returns The IDs of users with more than one such link, which earlier releases created without approval.
+ * @returns The IDs of users with more than one such link, since nobody approved the additional ones.
  */
-export function bindLegacyLinks(store: Store, issuer: string): Promise<readonly string[]> {
+export function bindLinksToIssuer(store: Store, issuer: string): Promise<readonly string[]> {
   return getAccountDatabase(store)
     .transaction()
     .execute(async (tx) => {

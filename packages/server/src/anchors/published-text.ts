@@ -18,12 +18,12 @@ export interface PublishedText {
   readonly titles: ReadonlyMap<string, string>;
   /** Claim statements by ID. */
   readonly claims: ReadonlyMap<string, string>;
-  /** The pages that an edition wrote. Absent for the handbook, and for a site that an older version built. */
+  /** The pages that an edition wrote. Absent for the handbook, and for a site that doesn't list them. */
   readonly pages?: readonly PublishedPage[] | undefined;
   /** Links to the Git host's editor. The first one that matches a passage applies. */
   readonly editLinks?: readonly v.InferOutput<typeof editLinkSchema>[] | undefined;
   readonly outdatedAnswers?: readonly OutdatedAnswer[] | undefined;
-  /** Each block's file and lines. Absent for the handbook, and for a site that an older version built. */
+  /** Each block's file and lines. Absent for the handbook, and for a site that doesn't list them. */
   readonly sources?: PublishedSources | undefined;
 }
 

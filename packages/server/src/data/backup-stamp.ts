@@ -3,7 +3,7 @@ import * as v from "valibot";
 
 export const stampSchema = v.object({ team: v.string(), takenAt: v.number() });
 
-/** Says which journal a backup needs: its team's, from `takenAt` or later. Earlier releases' backups have none. */
+/** Says which journal a backup needs: its team's, from `takenAt` or later. Not every backup has one. */
 export type BackupStamp = v.InferOutput<typeof stampSchema>;
 
 /** The table isn't one of `ownTables`, so a restore doesn't copy it. */

@@ -20,7 +20,7 @@ import { StoreError } from "./store-error.ts";
 const headerSchema = v.object({
   fieldbook: v.literal("dump"),
   version: v.literal(1),
-  /** Missing up to release 0.6.0, which dumped every table in the database. */
+  /** Without it, the dump has every table in the database, including other applications'. */
   ownTablesOnly: v.optional(v.boolean()),
   stamp: v.optional(stampSchema),
 });

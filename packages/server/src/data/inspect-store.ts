@@ -9,7 +9,7 @@ import { tableHasRows, toOpenError } from "./store.ts";
 import type { StoreSettings } from "./store.ts";
 
 export interface StoreContents {
-  /** Whether it has the table for an ID. Releases up to 0.10.0 don't create it. */
+  /** Whether it has the table for an ID, which a migration adds. */
   readonly supportsId: boolean;
   /** Missing until a server has started on it. */
   readonly id: string | undefined;
@@ -63,6 +63,6 @@ export async function inspectStore(settings: StoreSettings): Promise<StoreConten
   return existsSync(join(dataDir, databaseFile)) ? inspect(openSqlite(dataDir), settings) : undefined;
 }
 
-/** Inspects a database the way 0.10.0 connected to it, with `PG` variables for whatever the URL leaves out. */
+/** Inspects the database in the unprefixed `DATABASE_URL`, with `PG` variables for whatever the URL leaves out. */
 export const inspectOldDatabase = async (databaseUrl: string): Promise<StoreContents | undefined> =>
   inspect(await openPostgres(databaseUrl, 1, { readsEnvironment: true }), { dataDir: "", databaseUrl });

@@ -33,7 +33,7 @@ export interface ThreadTable {
   readonly created_at: number;
   /** The sort key for recent activity: the current time, or the previous maximum plus one if a clock was ahead. */
   readonly active_at: number;
-  /** The wall-clock time of the last activity. Null in data from the first release, where it equals `active_at`. */
+  /** The wall-clock time of the last activity. If it's null, it equals `active_at`. */
   readonly active_clock: number | null;
   /** Incremented whenever the thread's own fields change, or a decision's memo does. */
   readonly version: number;

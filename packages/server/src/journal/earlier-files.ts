@@ -1,4 +1,4 @@
-/** Converts the two files that earlier releases kept next to backups. They stay in place, because a rollback needs them. */
+/** Converts `erasures.txt` and `blocked.txt`, the journal's first format. They stay in place, because a rollback needs them. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { StoreError } from "../data/store-error.ts";

@@ -35,7 +35,7 @@ function parseJournal(file: string): Journal {
 }
 
 /**
- * Reads a directory's journal, including the entries of earlier releases. It's empty if there's none.
+ * Reads a directory's journal, including `erasures.txt` and `blocked.txt`. It's empty if there's none.
  *
  * @throws StoreError if it's damaged.
  */

@@ -44,7 +44,7 @@ export const journalSchema = v.object({
   erasedThreads: strings,
   /** The changes to each person's texts, by `getPersonKey`. */
   erasedPeople: v.record(v.string(), v.picklist(["kept", "deleted"])),
-  /** The identity hashes of users in an earlier release's `blocked.txt`, by user ID. That file has no teams or times. */
+  /** The identity hashes of users in `blocked.txt`, by user ID. That file has no teams or times. */
   earlierBlocks: v.record(v.string(), strings),
 });
 
@@ -77,7 +77,7 @@ export const listHashes = ({ addressHash, identityHashes }: UserAccess): readonl
   ...identityHashes.value,
 ];
 
-/** An earlier release's block holds until the audit log has something to say about it. */
+/** A block from `blocked.txt` holds until the audit log has something to say about it. */
 export const isUserBlocked = ({ users, earlierBlocks }: Journal, id: string): boolean =>
   users[id]?.isBlocked.value === true || (earlierBlocks[id] !== undefined && (users[id]?.isBlocked.version ?? 0) === 0);
 

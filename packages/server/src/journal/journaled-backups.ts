@@ -64,14 +64,14 @@ interface Adjustments extends ReappliedAccess {
 export interface RestoreReport extends Adjustments {
   /** The backup's row counts, by table. */
   readonly counts: ReadonlyMap<string, number>;
-  /** When an earlier release's files next to the backup were last modified. */
+  /** When `erasures.txt` and `blocked.txt` next to the backup were last modified. */
   readonly earlierFilesTime?: number;
   /** False if erased data is still readable in the SQLite files. See `purgeRemoved`. */
   readonly isPurged: boolean;
 }
 
 function assertJournalCovers(file: string, stamp: BackupStamp | undefined, journal: Journal): void {
-  // Earlier releases didn't always write their files.
+  // A backup without a stamp may never have had a journal.
   if (stamp === undefined) return;
   const updatedAt = journal.teams[stamp.team]?.updatedAt;
   if (updatedAt !== undefined && updatedAt >= stamp.takenAt) return;

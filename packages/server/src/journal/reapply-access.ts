@@ -37,7 +37,7 @@ interface Comparison {
   readonly latest: UserAccess;
 }
 
-/** The journal can be behind a backup that an earlier release wrote, or one that's restored without its own journal. */
+/** The journal can be behind a backup that has no stamp, or one that's restored without its own journal. */
 const isUpToDate = ({ restored, latest }: Comparison, field: Exclude<keyof UserAccess, "team">): boolean =>
   latest[field].version >= restored[field].version;
 
@@ -60,7 +60,7 @@ async function removeOldLinks(tx: Tx, comparison: Comparison): Promise<boolean> 
   if (!isUpToDate(comparison, "identityHashes")) return false;
   const links = tx.selectFrom("account").select(["id", "accountId"]).where("providerId", "=", oidcProvider);
   const wasRelinked = latest.identityHashes.version > restored.identityHashes.version;
-  // A link from an earlier release gets a new hash when its issuer is added, so only the version counts for it.
+  // A link without an issuer gets a new hash when one is added, so only the version counts for it.
   const oldLinks = (await links.where("userId", "=", id).execute()).filter(
     ({ accountId }) =>
       !latest.identityHashes.value.includes(hashIdentity(accountId)) && (wasRelinked || hasIssuer(accountId)),

@@ -34,7 +34,7 @@ export async function reapplyErasures(
   const removals = await toRemovalDatabase(tx).selectFrom("removed_person").select(["person_id", "texts"]).execute();
   const erased = new Map(removals.map(({ person_id, texts }) => [person_id, texts]));
   for (const personId of union(await listIds("user"), await listIds("person"))) {
-    // Entries from earlier releases have no team.
+    // Entries from `erasures.txt` have no team.
     const texts = journal.erasedPeople[getPersonKey(team, personId)] ?? journal.erasedPeople[personId];
     if (texts === undefined || erased.get(personId) === texts || erased.get(personId) === "deleted") continue;
     await erasePerson(store, tx, { personId, by: serverCommandActor, texts });

@@ -49,10 +49,10 @@ const batching: Migration = {
 export const mailMigrations: readonly Migration[] = [batching];
 
 /**
- * Cancels notifications that earlier releases queued without a mail server, so that enabling email doesn't send a
- * backlog. If any were attempted, email was already enabled and nothing is canceled.
+ * Cancels notifications that were queued without a mail server before the batching migration, so that enabling email
+ * doesn't send a backlog. If any were attempted, email was already enabled and nothing is canceled.
  */
-export async function cancelLegacyBacklog(store: Store): Promise<void> {
+export async function cancelUnsentBacklog(store: Store): Promise<void> {
   await sql`update notification set mail_state = 'not-wanted' where mail_state = 'wanted'
     and created_at < (select applied_at from fieldbook_migration where name = ${batching.name})
     and not exists (select 1 from notification as tried where tried.mail_attempts > 0)`.execute(store.db);

@@ -9,7 +9,7 @@ import { updateThread } from "../threads/update-thread.ts";
 import { readNotificationDetails, readNotifications, describeStateChange } from "../threads/notifications.ts";
 import { allMigrations } from "../open-fieldbook-store.ts";
 import { openStore } from "../data/store.ts";
-import { setMailChoice, cancelLegacyBacklog } from "./mail-tables.ts";
+import { setMailChoice, cancelUnsentBacklog } from "./mail-tables.ts";
 import { startSmtp } from "./smtp.fixture.ts";
 import { startMailing } from "./start-mailing.ts";
 import type { Mailing } from "./start-mailing.ts";
@@ -239,7 +239,7 @@ describe("notification email", () => {
       await old.close();
       now += 60_000;
       const store = await openStore(settings, allMigrations, () => now);
-      await cancelLegacyBacklog(store);
+      await cancelUnsentBacklog(store);
       const states = await store.db.selectFrom("notification").select("mail_state").execute();
       expect(states.map(({ mail_state }) => mail_state)).toEqual([becomes, becomes]);
       await store.close();

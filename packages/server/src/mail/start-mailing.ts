@@ -3,7 +3,7 @@ import type { Store } from "../data/store.ts";
 import type { Settings } from "../settings.ts";
 import { withoutReply } from "./mail-error.ts";
 import { openMailServer } from "./mail-server.ts";
-import { cancelLegacyBacklog } from "./mail-tables.ts";
+import { cancelUnsentBacklog } from "./mail-tables.ts";
 import type { DeliveryOptions } from "./retry.ts";
 import { dropExpired, sendNotifications } from "./send-notifications.ts";
 
@@ -49,7 +49,7 @@ export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, opt
   };
   const delivery = { site, deliver, onAttempt, onGiveUp: onError };
   const sendAllNotifications = async (): Promise<void> => {
-    if (!hasCanceledBacklog) await cancelLegacyBacklog(store);
+    if (!hasCanceledBacklog) await cancelUnsentBacklog(store);
     hasCanceledBacklog = true;
     const dropped = await dropExpired(store);
     if (dropped > 0) {

@@ -16,7 +16,7 @@ export async function truncateLog(store: Store): Promise<boolean> {
 
 /**
  * Rewrites the SQLite files if anyone was removed since the last purge. `secure_delete` isn't enough: it doesn't cover the
- * log, or free space left by earlier releases. PostgreSQL reclaims dead rows on its own schedule.
+ * log, or space that was freed while it was off. PostgreSQL reclaims dead rows on its own schedule.
  *
  * @returns False if the database was locked or the disk was full. The hourly sweep tries again.
  */

@@ -70,7 +70,7 @@ export async function signReview(
       return { ...signed, signedAt, resetsClock };
     });
   });
-  // A retry can return a result that an older version stored.
+  // A retry returns the stored result, which may lack `resetsClock`.
   return { ...result, resetsClock: result.resetsClock ?? true };
 }
 

@@ -8,7 +8,7 @@ import type { Actor } from "../accounts/actor.ts";
 import { createApiToken, identifyByToken, listApiTokens, revokeApiToken } from "../accounts/api-tokens.ts";
 import { hashIdentity, liftIdentityBlock } from "../accounts/blocked-identities.ts";
 import { recordFailedSignIn } from "../accounts/failed-sign-ins.ts";
-import { bindLegacyLinks, getIdentity, linkIfApproved } from "../accounts/sso-links.ts";
+import { bindLinksToIssuer, getIdentity, linkIfApproved } from "../accounts/sso-links.ts";
 import { defaultRoleRules, syncProfile } from "../accounts/sync-profile.ts";
 import { createTestSettings } from "../accounts/team-settings.fixture.ts";
 import { becomeOwner } from "../accounts/update-profile.ts";
@@ -123,7 +123,7 @@ const operations: Record<string, (user: User, bystander: User) => Promise<unknow
   "binding an old SSO link": async ({ store, id }) => {
     const links = getAccountDatabase(store).updateTable("account").where("providerId", "=", "oidc");
     await links.set({ accountId: "old" }).where("userId", "=", id).execute();
-    await bindLegacyLinks(store, "https://other.example.org");
+    await bindLinksToIssuer(store, "https://other.example.org");
   },
   "lifting a block": ({ store, profile }) => liftIdentityBlock(getAccountDatabase(store), profile),
   "ending an old session": async ({ store, accounts, id, headers }) => {

@@ -7,7 +7,7 @@
  */
 import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { randomUUID } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
 import { isAtLeast } from "../accounts/actor.ts";
@@ -21,15 +21,12 @@ import { getAcceptBranch } from "./accept-settings.ts";
 import { GitError } from "./git.ts";
 import type { FileEdit } from "./locate-edit.ts";
 import { postOutcome } from "./post-outcome.ts";
-import { pushEdit } from "./push-edit.ts";
-import type { AcceptedEdit, Outcome, PushRequest, PushSettings } from "./push-edit.ts";
+import { formatRequestTrailer, pushEdit } from "./push-edit.ts";
+import type { AcceptedEdit, Outcome, PushSettings } from "./push-edit.ts";
+import { readAcceptedAt, readPendingEdit } from "./queue-files.ts";
+import type { PendingEdit } from "./queue-files.ts";
 import { RemoteBranches } from "./remote-branches.ts";
 import type { EditStatus } from "./remote-branches.ts";
-
-interface PendingEdit extends PushRequest {
-  readonly editorId: string;
-  readonly acceptedAt: number;
-}
 
 export type AcceptState = "pending" | "pushed";
 
@@ -77,10 +74,9 @@ export class AcceptQueue {
     return (["pending", "pushed"] as const).find((state) => existsSync(this.#getStateFile(state, postId)));
   }
 
-  /** Returns when a pushed post was last accepted. The files from 0.9.0 are empty, so they only have the push's time. */
+  /** Returns when a pushed post was last accepted. */
   getAcceptedAt(postId: string): number {
-    const file = this.#getStateFile("pushed", postId);
-    return Number(readFileSync(file, "utf8")) || statSync(file).mtimeMs;
+    return readAcceptedAt(this.#getStateFile("pushed", postId));
   }
 
   getStatus(postId: string, edit: FileEdit): Promise<EditStatus> {
@@ -90,7 +86,8 @@ export class AcceptQueue {
   /** Does nothing if the post is already waiting. */
   add(accepted: AcceptedEdit, editor: Actor): void {
     if (this.getState(accepted.postId) === "pending") return;
-    const request = { ...accepted, id: randomUUID(), hasOwnTrailer: true } as const;
+    const id = randomUUID();
+    const request = { ...accepted, id, trailer: formatRequestTrailer({ id }) };
     const pending: PendingEdit = { ...request, editorId: editor.id, acceptedAt: this.#store.now() };
     // Every file in the "pending" directory is read as an edit.
     const tempPath = join(this.#settings.workDir, "incoming");
@@ -104,7 +101,7 @@ export class AcceptQueue {
 
   async #pushAll(): Promise<void> {
     const waiting = readdirSync(join(this.#settings.workDir, "pending"))
-      .map((postId) => JSON.parse(readFileSync(this.#getStateFile("pending", postId), "utf8")) as PendingEdit)
+      .map((postId) => readPendingEdit(this.#getStateFile("pending", postId)))
       .toSorted((a, b) => a.acceptedAt - b.acceptedAt);
     for (const pending of waiting) {
       try {

@@ -34,8 +34,8 @@ export interface AcceptedEdit extends Pick<ApplicableEdit, "edit" | "file" | "ex
 export interface PushRequest extends AcceptedEdit {
   /** Distinguishes this request from an earlier one for the same post. */
   readonly id: string;
-  /** Absent if 0.9.0 queued it. Its commits only named the post, which it never pushed twice. */
-  readonly hasOwnTrailer?: true;
+  /** The trailer that shows that a commit already has this request, as after a crash. */
+  readonly trailer: string;
 }
 
 /** The names for the commit. */
@@ -75,8 +75,8 @@ const maxAttempts = 3;
 /** Git removes punctuation from the ends of a name, and rejects one that's left empty. */
 const toGitName = (name: string): string => (/[\p{L}\p{N}]/u.test(name) ? name : "Fieldbook user");
 
-const formatPostTrailer = ({ postId }: PushRequest): string => `Fieldbook-Post: ${postId}`;
-const formatRequestTrailer = ({ id }: PushRequest): string => `Fieldbook-Accept: ${id}`;
+export const formatPostTrailer = ({ postId }: Pick<PushRequest, "postId">): string => `Fieldbook-Post: ${postId}`;
+export const formatRequestTrailer = ({ id }: Pick<PushRequest, "id">): string => `Fieldbook-Accept: ${id}`;
 
 function formatMessage(request: PushRequest, { suggestedBy, acceptedBy }: Credit, publicUrl: string): string {
   const subject = `Apply a suggested edit to ${request.expected.chapter}`;
@@ -87,8 +87,7 @@ function formatMessage(request: PushRequest, { suggestedBy, acceptedBy }: Credit
 
 /** Returns the outcome if there's nothing left to push. */
 async function findEarlierPush(clone: EditionClone, request: PushRequest, branch: string) {
-  const trailer = request.hasOwnTrailer ? formatRequestTrailer(request) : formatPostTrailer(request);
-  const [commit] = await clone.findCommits(trailer);
+  const [commit] = await clone.findCommits(request.trailer);
   if (commit !== undefined)
     return { state: "pushed", commit, branch, pulledBranch: clone.pulledBranch, warnings: [] } as const;
   const found = await locateEdit(clone, request, branch);

@@ -41,7 +41,7 @@ export function addCheck(program: Command, terminal: Terminal, exitStatus: ExitS
         terminal.out(report);
         exitStatus.code = getExitCode(verdict);
       } catch (error) {
-        // This is every command's JSON error, plus the released keys `file` and `model`.
+        // Like a report, the JSON error names the file and the model.
         if (options.json === true && isUserError(error)) {
           terminal.out(
             `${JSON.stringify({ file, model: options.model, verdict: "unknown", error: error.message }, null, 2)}\n`,

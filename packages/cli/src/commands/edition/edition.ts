@@ -92,7 +92,7 @@ function addPublishing(edition: Command, terminal: Terminal, exitStatus: ExitSta
         const dir = requireDir(argument, environment);
         const { output = getDefaultOutput(dir), force = options.output === undefined, strict } = options;
         terminal.err(await buildPages(dir, output, { force, strict }));
-        // An edition from an earlier release has no .gitignore.
+        // An edition may have no .gitignore, or one without this line.
         if (options.output === undefined) addLines(join(dir, ".gitignore"), ["/dist/"]);
         terminal.out(`Built the site in ${output}.\n`);
       },

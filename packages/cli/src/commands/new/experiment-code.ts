@@ -83,7 +83,7 @@ export function listImportedClaimFiles(file: string, read: (file: string) => str
 export const getNewClaimsPath = (chapter: string): string =>
   `${posix.dirname(chapter)}/claims/${posix.basename(chapter)}.claims.ts`;
 
-/** A chapter's claims file. Books started with an earlier release keep it next to the chapter. */
+/** A chapter's claims file, which is in `claims/` or next to the chapter. */
 export function resolveClaimsFile(chapter: string, read: (file: string) => string): string {
   const flat = `${chapter}.claims.ts`;
   return listImportedClaimFiles("index.ts", read).includes(flat) ? flat : getNewClaimsPath(chapter);

@@ -149,7 +149,7 @@ export const placeholders: readonly string[] = [
   "- When this advice doesn't apply.",
 ];
 
-/** Placeholders from earlier releases, which `fieldbook doctor` still has to find in existing drafts. */
+/** Placeholders that the template no longer has. `fieldbook doctor` still has to find them in existing drafts. */
 export const formerPlaceholders: readonly string[] = [
   "Introduce the simulation and have the reader predict the result.",
   "Say in one sentence what goes wrong.",

@@ -17,7 +17,7 @@ export function useProbe(schema: string) {
     const { exitCode, stdout, stderr } = await runProgram(process.execPath, command, { cwd, timeout: 280 });
     if (!existsSync(join(cwd, "report.json"))) throw new Error(`The probe wrote no report:\n${stderr}`);
     const report = JSON.parse(readFileSync(join(cwd, "report.json"), "utf8")) as ReturnType<typeof buildReport>;
-    // These are the keys in 0.5.0's form, so every test also checks that a released key still applies.
+    // Users' accepted files can hold a former key, so every test also checks that one still applies.
     const { findings } = report;
     const keys = [...new Set(findings.map(({ formerKeys, status }) => `${status} ${formerKeys[0]}`))];
     return { exitCode, stdout, stderr, report, keys };

@@ -34,7 +34,7 @@ export function assessLastSite(
   const file = join(dir, stampFile);
   const stamp = existsSync(file) ? readFileSync(file, "utf8") : "";
   if (stamp === formatStamp(edition)) return "ready";
-  // Earlier releases only recorded the edition next to the site.
+  // A site without a stamp has its edition in a separate file.
   const builtFor = stamp === "" ? readState(environment, "edition") : stamp.split("\n")[0] || undefined;
   return isSameEdition(builtFor, edition) ? "fallback" : "unusable";
 }

@@ -4,7 +4,7 @@ import { percentile } from "@fieldbook/kernel/internal";
 
 const headlines = { passed: "✓ Passed", failed: "✗ Failed", unknown: "? Unknown" } as const;
 
-/** The released values of `verdict` in `--json` output. */
+/** The values of `verdict` in `--json` output. */
 const jsonVerdicts = { passed: "right", failed: "wrong", unknown: "unknown" } as const;
 
 /**

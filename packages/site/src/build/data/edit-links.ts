@@ -62,7 +62,7 @@ function findEditBase({ edition }: EditionSource): string | undefined {
   const { prefix, editUrl } = readCheckout(edition.edition.dir);
   const setting = process.env["FIELDBOOK_EDIT_URL"]?.replace(/\/+$/, "") ?? "";
   if (setting === "") return edition.edition.company === undefined ? undefined : editUrl;
-  // The setting can also point at the edition's directory, or at its parent, as earlier releases required.
+  // The setting can also point at the edition's directory, or at its parent.
   const suffix = [prefix.slice(0, -1), posix.dirname(prefix)]
     .map((path) => `/${path}`)
     .find((path) => setting.endsWith(path));

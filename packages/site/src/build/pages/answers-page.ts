@@ -9,7 +9,7 @@ import { escapeHtml } from "../html.ts";
 import { renderAnswerList } from "../sections/answer-html.ts";
 import type { Page } from "./page.ts";
 
-/** 0.6.0 listed answers by unit. Each unit's anchor goes to the topic that has most of its answers. */
+/** Existing links can name a unit. Each unit's anchor goes to the topic that has most of its answers. */
 function placeUnitAnchors(
   book: SiteBook,
   topics: readonly TopicGroup[],

@@ -41,7 +41,7 @@ function renderOptional(steps: readonly Step[]): string {
 }
 
 function renderEntry(entry: Step, course: Course): string {
-  // Links from earlier releases lead to a unit.
+  // Existing links can name a unit.
   const anchors = course.units.flatMap((unit) =>
     findUnitEntry(course, unit) === entry ? `<span id="unit-${unit.id}"></span>` : [],
   );
@@ -81,7 +81,7 @@ function describeContents(book: SiteBook): string {
   return `<p id="units">${pluralize(lessons, "lesson")} to read in order${rest}.</p>${reasons.join("")}`;
 }
 
-/** The small print below the contents. The IDs in it keep links from earlier releases working. */
+/** The small print below the contents. The IDs in it keep existing links working. */
 const footnotes = `<p class="course-note">To review: <a href="${takeawaysUrl}">the book on one page</a> and <a href="${refresherUrl}">questions from what you’ve read</a>.</p>
 <p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>
 <p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. You get a check mark when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p>

@@ -27,7 +27,7 @@ function listAllDecisions(book: SiteBook) {
   return [...all.filter(({ isOwn }) => isOwn), ...all.filter(({ isOwn }) => !isOwn)];
 }
 
-/** Links to every brief and decision, by part. Released links use these IDs. */
+/** Links to every brief and decision, by part. Existing links use these IDs. */
 function renderBriefIndex(book: SiteBook): string {
   const units = groupChaptersByUnit(book).filter(({ unit }) => unit !== undefined);
   const renderEntry = (chapter: Chapter): string => {

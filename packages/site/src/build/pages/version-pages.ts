@@ -95,7 +95,7 @@ ${pairs.length === 0 ? `<p>${emptyMessage}</p>` : pairs.join("\n")}`,
   };
 }
 
-/** Earlier versions ran the handbook's commands with npx, which can download a package that isn't ours. */
+/** A chapter's history can run the handbook's commands with npx, which can download a package that isn't ours. */
 const dropNpx = (version: ChapterVersion): ChapterVersion => ({
   ...version,
   text: version.text.replaceAll(/\bnpx\s+(?=fieldbook\b)/g, ""),
