@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { RetryBudget } from "./retry-budget.ts";
+import { TokenBucket } from "./graph/clients/token-bucket.ts";
+import { checkRetryBudget } from "./retry-budget.ts";
 
 test("starts full, and each first attempt earns a tenth of a retry at 10%", () => {
-  const budget = new RetryBudget({ percent: 10, burst: 2 });
+  const budget = new TokenBucket({ share: 0.1, burst: 2 });
   expect([budget.spend(), budget.spend(), budget.spend()]).toEqual([true, true, false]);
   for (let attempt = 0; attempt < 9; attempt += 1) budget.earn();
   expect(budget.tokens).toBe(0.9);
@@ -13,13 +14,13 @@ test("starts full, and each first attempt earns a tenth of a retry at 10%", () =
 });
 
 test("the bucket holds no more than its burst", () => {
-  const budget = new RetryBudget({ percent: 50, burst: 1 });
+  const budget = new TokenBucket({ share: 0.5, burst: 1 });
   for (let attempt = 0; attempt < 1_000; attempt += 1) budget.earn();
   expect(budget.tokens).toBe(1);
 });
 
 test("allows at most burst + percent · n retries over n first attempts", () => {
-  const budget = new RetryBudget({ percent: 7, burst: 3 });
+  const budget = new TokenBucket({ share: 0.07, burst: 3 });
   let retries = 0;
   while (budget.spend()) retries += 1;
   for (let attempt = 0; attempt < 1_000; attempt += 1) {
@@ -30,12 +31,12 @@ test("allows at most burst + percent · n retries over n first attempts", () => 
 });
 
 test("a 0% budget with no burst allows no retries", () => {
-  const budget = new RetryBudget({ percent: 0, burst: 0 });
+  const budget = new TokenBucket({ share: 0, burst: 0 });
   budget.earn();
   expect(budget.spend()).toBe(false);
 });
 
 test("limits must be integers", () => {
-  expect(() => new RetryBudget({ percent: 0.1, burst: 1 })).toThrow("percent must be a non-negative integer; got 0.1");
-  expect(() => new RetryBudget({ percent: 10, burst: -1 })).toThrow("burst must be a non-negative integer; got -1");
+  expect(() => checkRetryBudget({ percent: 0.1, burst: 1 })).toThrow("percent must be a non-negative integer; got 0.1");
+  expect(() => checkRetryBudget({ percent: 10, burst: -1 })).toThrow("burst must be a non-negative integer; got -1");
 });

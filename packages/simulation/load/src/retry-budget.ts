@@ -1,23 +1,9 @@
-import { TokenBucket } from "./graph/clients/token-bucket.ts";
-
 /** A retry budget's limits: `percent`% of first attempts, plus a burst of `burst` retries. */
 export interface RetryBudgetOptions {
   /** An integer. Each first attempt earns percent / 100 of a token. */
   readonly percent: number;
   /** The bucket's capacity, as an integer. It starts full, and 0 disables retries. */
   readonly burst: number;
-}
-
-/**
- * A token bucket shared by all clients. It never runs out while most requests succeed, and allows retries for only
- * `percent`% of requests when all of them fail.
- */
-export class RetryBudget extends TokenBucket {
-  /** @throws RangeError if a limit is negative or isn't an integer. */
-  constructor(options: RetryBudgetOptions) {
-    checkRetryBudget(options);
-    super({ share: options.percent / 100, burst: options.burst });
-  }
 }
 
 /** @throws RangeError naming the invalid field and its value. */
