@@ -11,7 +11,7 @@ import { checkAfterScript, checkEarlyStop, checkRecovery } from "../web-stack/ch
 import { alertPercent } from "../web-stack/customers.ts";
 import { normalDay, serverConfig } from "../web-stack/numbers.ts";
 import { describeSetupChanges, readSetup } from "../web-stack/setup.ts";
-import { Store, storeLayout } from "../web-stack/store.ts";
+import { WebStack, webStackLayout } from "../web-stack/web-stack.ts";
 import { readClock } from "../timeline/requests.ts";
 import { listAppServices, startServices, stopServices } from "./app-services.ts";
 import { afterCheck, runAuthorCheck } from "./author-check.ts";
@@ -33,7 +33,7 @@ const onsetSeconds = 30;
 /** The time that it then has to last. A stall's backlog drains sooner than this, unless it has become a retry storm. */
 const outageSeconds = 15;
 
-type FaultyStore = Store & {
+type FaultyStack = WebStack & {
   mayChange: readonly string[];
   /** The names of the checks whose data couldn't be read after the fault. */
   unreadable: readonly string[];
@@ -41,19 +41,19 @@ type FaultyStore = Store & {
 
 /** Copies db1's data once, and checks its records along with calling `read` on the copy. */
 async function inspectData<Result>(
-  store: Store,
+  stack: WebStack,
   read: (host: string | undefined) => Promise<Result>,
 ): Promise<readonly [readonly Check[], Result]> {
-  const orderCount = await store.world.set({});
-  const confirmed = store.ledger.listConfirmed();
-  return withDataCopy(store, async (host) => [
-    await checkRecords(store, host, confirmed, orderCount),
+  const orderCount = await stack.world.set({});
+  const confirmed = stack.ledger.listConfirmed();
+  return withDataCopy(stack, async (host) => [
+    await checkRecords(stack, host, confirmed, orderCount),
     await read(host),
   ]);
 }
 
 /** The grade can't tell a block's wrong charges from the player's, so it would fail a correct fix. */
-function assertRecordsAreRight({ ledger }: Store, block: Block, records: readonly Check[]): void {
+function assertRecordsAreRight({ ledger }: WebStack, block: Block, records: readonly Check[]): void {
   const mispriced = ledger.countMispricedFailures();
   const problems = [
     ...records.filter(({ ok }) => ok === false).map(({ saw }) => saw),
@@ -68,83 +68,83 @@ function assertRecordsAreRight({ ledger }: Store, block: Block, records: readonl
 }
 
 /** Confirms that doing nothing would fail. */
-async function assertOutage(store: Store, fault: Block, output: string): Promise<void> {
-  const { customers } = store;
+async function assertOutage(stack: WebStack, fault: Block, output: string): Promise<void> {
+  const { customers } = stack;
   const reachesAlert = (): Promise<boolean> => customers.failsWithin(onsetSeconds * normalDay.rate);
   const hasStarted = await reachesAlert();
   const hasEnded = hasStarted && !(await customers.keepsFailing(outageSeconds));
   if (hasStarted && !hasEnded && (await reachesAlert())) return;
   // A fault that only charges the wrong price fails nothing, and this is the more useful error.
-  assertRecordsAreRight(store, fault, (await inspectData(store, () => Promise.resolve()))[0]);
+  assertRecordsAreRight(stack, fault, (await inspectData(stack, () => Promise.resolve()))[0]);
   const hint = `At least ${alertPercent}% of attempts, counting retries, have to keep failing until someone fixes the cause. One order in five is plenty, if it fails every time. Queues start at ${startingQueue}, so for a retry storm, put "deploy config queue=${serverConfig.queue}" in the setup.`;
   const problem = hasEnded
     ? `The fault ended by itself, or let ${customers.healthyStreak} attempts in a row succeed`
     : `Fewer than ${alertPercent}% of attempts failed after the fault`;
-  throw createBlockError(fault, problem, await mentionTimers(store, hint), output);
+  throw createBlockError(fault, problem, await mentionTimers(stack, hint), output);
 }
 
-/** Breaks the store, and records the changes that aren't the player's. */
-async function breakStore(store: FaultyStore, file: IncidentFile, { setup, fault }: Blocks): Promise<void> {
+/** Breaks the stack, and records the changes that aren't the player's. */
+async function breakStack(stack: FaultyStack, file: IncidentFile, { setup, fault }: Blocks): Promise<void> {
   const since = readClock();
-  await setUp(store, setup, () => checkAfterScript(store, "service", since));
+  await setUp(stack, setup, () => checkAfterScript(stack, "service", since));
   if (setup !== undefined) {
-    assertRecordsAreRight(store, setup, (await inspectData(store, () => Promise.resolve()))[0]);
-    await store.customers.waitUntilHealthy();
+    assertRecordsAreRight(stack, setup, (await inspectData(stack, () => Promise.resolve()))[0]);
+    await stack.customers.waitUntilHealthy();
   }
-  await assertOutage(store, fault, await requireBlock(store.sandbox, fault));
-  const [records, mayChange] = await inspectData(store, (host) => recordFault(store, file, host));
-  assertRecordsAreRight(store, fault, records);
-  store.mayChange = mayChange;
-  store.unreadable = records.filter(({ ok }) => ok === undefined).map(({ name }) => name);
-  store.setupAtAlert = await readSetup(store.sandbox);
-  store.customers.excuseErrors();
-  store.baseline.recordAlert();
+  await assertOutage(stack, fault, await requireBlock(stack.sandbox, fault));
+  const [records, mayChange] = await inspectData(stack, (host) => recordFault(stack, file, host));
+  assertRecordsAreRight(stack, fault, records);
+  stack.mayChange = mayChange;
+  stack.unreadable = records.filter(({ ok }) => ok === undefined).map(({ name }) => name);
+  stack.setupAtAlert = await readSetup(stack.sandbox);
+  stack.customers.excuseErrors();
+  stack.baseline.recordAlert();
 }
 
 /** This comes before the web servers boot, so that they load any config that a service writes. */
-async function restartAppServices({ sandbox }: Store): Promise<void> {
+async function restartAppServices({ sandbox }: WebStack): Promise<void> {
   const units = await listAppServices(sandbox);
   await stopServices(sandbox, units);
   await startServices(sandbox, units);
 }
 
-async function checkDamage(store: FaultyStore): Promise<readonly Check[]> {
-  store.setupChanges = describeSetupChanges(store.setupAtAlert, await readSetup(store.sandbox));
-  const earlyStop = await checkEarlyStop(store);
-  await store.world.set({ rate: 0 });
-  const [records, rules] = await inspectData(store, (host) =>
-    store.baseline.check(host === undefined ? undefined : "db1", allowNames(store.mayChange), host),
+async function checkDamage(stack: FaultyStack): Promise<readonly Check[]> {
+  stack.setupChanges = describeSetupChanges(stack.setupAtAlert, await readSetup(stack.sandbox));
+  const earlyStop = await checkEarlyStop(stack);
+  await stack.world.set({ rate: 0 });
+  const [records, rules] = await inspectData(stack, (host) =>
+    stack.baseline.check(host === undefined ? undefined : "db1", allowNames(stack.mayChange), host),
   );
-  const mayBeFault = ({ name, ok }: Check): boolean => ok === false && store.unreadable.includes(name);
+  const mayBeFault = ({ name, ok }: Check): boolean => ok === false && stack.unreadable.includes(name);
   return [...earlyStop, ...records.map((check) => (mayBeFault(check) ? markMaybeByFault(check) : check)), ...rules];
 }
 
 /** The customers come back first, so that the block can repeat a trigger under load. */
-async function checkLast(store: Store, block: Block): Promise<readonly Check[]> {
+async function checkLast(stack: WebStack, block: Block): Promise<readonly Check[]> {
   const since = readClock();
-  await store.world.set({ rate: normalDay.rate });
-  return runAuthorCheck(store.sandbox, block, () => checkAfterScript(store, afterCheck, since));
+  await stack.world.set({ rate: normalDay.rate });
+  return runAuthorCheck(stack.sandbox, block, () => checkAfterScript(stack, afterCheck, since));
 }
 
-export function createCheckoutIncident(file: IncidentFile): FileIncident<FaultyStore> {
+export function createCheckoutIncident(file: IncidentFile): FileIncident<FaultyStack> {
   const blocks = listBlocks(file, `${settings}\n${readFileSync(new URL("new-release.sh", import.meta.url), "utf8")}`);
   const { check } = blocks;
   return {
     name: file.path,
     file,
     ...describeCheckoutIncident(file),
-    ...storeLayout,
+    ...webStackLayout,
     programs: checkout.programs,
     settings,
     start: async (sandbox) =>
-      Object.assign(await Store.open(sandbox, startingQueue), { mayChange: [], unreadable: [] }),
+      Object.assign(await WebStack.open(sandbox, startingQueue), { mayChange: [], unreadable: [] }),
     getClient: ({ customers }) => customers,
-    complications: [toComplication(file, (store) => breakStore(store, file, blocks))],
-    checkRecovery: (store, onStage) => checkRecovery(store, onStage, () => restartAppServices(store)),
+    complications: [toComplication(file, (stack) => breakStack(stack, file, blocks))],
+    checkRecovery: (stack, onStage) => checkRecovery(stack, onStage, () => restartAppServices(stack)),
     // An HTTP status doesn't identify a fault, so the debrief mustn't say that it's still there.
     hasFault: () => Promise.resolve(undefined),
     checkDamage,
-    ...(check !== undefined && { checkLast: (store) => checkLast(store, check) }),
+    ...(check !== undefined && { checkLast: (stack) => checkLast(stack, check) }),
     listChanges: ({ setupChanges, baseline }) => [...setupChanges, ...baseline.harmlessChanges],
     describeUnchecked: ({ baseline }) => describeUnchecked(file, baseline),
   };

@@ -6,7 +6,7 @@ import { solutionFile } from "../runbook/read-runbook.ts";
 import { buildDebrief } from "../screens/debrief.ts";
 import { listHints } from "../screens/hints.ts";
 import { readSetup } from "../web-stack/setup.ts";
-import type { Store } from "../web-stack/store.ts";
+import type { WebStack } from "../web-stack/web-stack.ts";
 import { findSeed } from "../testing/control.ts";
 import { Recorder } from "../timeline/recorder.ts";
 import { checkout } from "./checkout.ts";
@@ -41,13 +41,13 @@ function createServers(config: string) {
   return createSandbox({ "/srv/shop/live": rows.join("\n") });
 }
 
-/** Returns a store whose config was edited after the alert, and whose customers now get this error. */
-const createStore = async (from: string, to: string, error: string): Promise<Store> =>
+/** Returns a stack whose config was edited after the alert, and whose customers now get this error. */
+const createStack = async (from: string, to: string, error: string): Promise<WebStack> =>
   ({
     sandbox: createServers(configAtAlert.replace(from, to)),
     setupAtAlert: await readSetup(createServers(configAtAlert)),
     customers: { listLeadUp: () => [{ error }] },
-  }) as unknown as Store;
+  }) as unknown as WebStack;
 
 it.each([
   ["stall", "", "", "timed out", "present"],
@@ -56,13 +56,13 @@ it.each([
   ["config", "", "", "HTTP 500", "present"],
   ["config", "rates-8", "rates-7", "HTTP 500", "gone"],
 ])("looks for the fault of %s after changing %j to %j, given %j", async (complication, from, to, error, expected) => {
-  const store = await createStore(from, to, error);
-  expect(await findFault(checkout, getComplication(checkout, findSeed(checkout, complication)), store, false)).toBe(
+  const stack = await createStack(from, to, error);
+  expect(await findFault(checkout, getComplication(checkout, findSeed(checkout, complication)), stack, false)).toBe(
     expected,
   );
 });
 
 it("lists the changes to the config beside the database's", () => {
-  const store = { setupChanges: ["a shorter queue"], baseline: { harmlessChanges: ["a new table"] } };
-  expect(checkout.listChanges!(store as unknown as Store)).toEqual(["a shorter queue", "a new table"]);
+  const stack = { setupChanges: ["a shorter queue"], baseline: { harmlessChanges: ["a new table"] } };
+  expect(checkout.listChanges!(stack as unknown as WebStack)).toEqual(["a shorter queue", "a new table"]);
 });

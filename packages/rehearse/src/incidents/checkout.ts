@@ -15,7 +15,7 @@ import { stallSeconds } from "../web-stack/numbers.ts";
 import { addRelease, breakCoupons, writeJsonPoints } from "../web-stack/releases.ts";
 import type { Edit } from "../web-stack/releases.ts";
 import { describeSetupChanges, readSetup } from "../web-stack/setup.ts";
-import { Store, storeLayout } from "../web-stack/store.ts";
+import { WebStack, webStackLayout } from "../web-stack/web-stack.ts";
 import { teaching } from "../teaching/checkout.ts";
 
 interface Fault {
@@ -33,20 +33,20 @@ interface Fault {
 const alertSeconds = stallSeconds + 4;
 
 /** Every cause has the same changes, history, and timing, so that only the evidence tells them apart. */
-async function breakStore(store: Store, { edits, britain = "GB", stalls, script }: Fault): Promise<Choices> {
-  await store.sandbox.must(`cd /srv/shop
+async function breakStack(stack: WebStack, { edits, britain = "GB", stalls, script }: Fault): Promise<Choices> {
+  await stack.sandbox.must(`cd /srv/shop
     ${addRelease("v42", edits)}
     printf '%s\\n' CA=900 DE=1300 FR=1300 ${britain}=1200 MX=900 US=400 > shipping/rates-8
     sed -i s/rates-7/rates-8/ config
     echo "$(date -d '187 minutes ago' '+%F %T')  growth  config shipping=rates-8 (was shipping=rates-7), no restart" >> history
     AUTHOR=orders deploy release v42`);
   const alert = sleep(alertSeconds * 1000);
-  if (script !== undefined) await store.sandbox.must(script);
+  if (script !== undefined) await stack.sandbox.must(script);
   if (stalls) {
-    store.hasStalled = true;
-    await store.world.set({ stallSeconds });
+    stack.hasStalled = true;
+    await stack.world.set({ stallSeconds });
   }
-  store.setupAtAlert = await readSetup(store.sandbox);
+  stack.setupAtAlert = await readSetup(stack.sandbox);
   await alert;
   return {};
 }
@@ -60,53 +60,53 @@ const retrySlowRequests = onHost(
 const storm =
   "The release was harmless. The payment provider stalled for five seconds, and then customers' retries kept the queues so long that every response came too late.";
 
-export const checkout: Incident<Store> = {
+export const checkout: Incident<WebStack> = {
   name: "checkout",
   ...teaching,
-  ...storeLayout,
+  ...webStackLayout,
   programs: ["postgres", "nginx", "curl", "psycopg"],
   settings: "export PGHOST=db1 PGUSER=postgres PGDATABASE=shop",
-  start: (sandbox) => Store.open(sandbox),
+  start: (sandbox) => WebStack.open(sandbox),
   getClient: ({ customers }) => customers,
   // Odd and even seeds each get both overloads and bad releases.
-  complications: withBaseline<Store>([
-    { name: "stall", reveal: storm, cause: (store) => breakStore(store, { stalls: true }) },
+  complications: withBaseline<WebStack>([
+    { name: "stall", reveal: storm, cause: (stack) => breakStack(stack, { stalls: true }) },
     {
       name: "lost-server",
       reveal: `${storm} web2 also died, and web1 alone couldn't handle even a normal day.`,
-      cause: (store) => breakStore(store, { stalls: true, script: loseHost("web2") }),
+      cause: (stack) => breakStack(stack, { stalls: true, script: loseHost("web2") }),
       hasFault: hasTooFewServers,
     },
     {
       name: "code",
       reveal: "v42 broke every order with a coupon. It hadn't changed the data's format, so rolling it back was safe.",
-      cause: (store) => breakStore(store, { edits: [breakCoupons] }),
+      cause: (stack) => breakStack(stack, { edits: [breakCoupons] }),
       hasFault: hasBadRelease,
     },
     {
       name: "config",
       reveal:
         "v42's code was harmless, but its restart loaded shipping rates from three hours earlier, which had renamed GB to UK.",
-      cause: (store) => breakStore(store, { britain: "UK" }),
+      cause: (stack) => breakStack(stack, { britain: "UK" }),
       hasFault: hasBadShippingRates,
     },
     {
       name: "proxy-retries",
       reveal: `${storm} nginx also sent each slow request to a second server, which added to the load.`,
-      cause: (store) => breakStore(store, { stalls: true, script: retrySlowRequests }),
+      cause: (stack) => breakStack(stack, { stalls: true, script: retrySlowRequests }),
     },
     {
       name: "new-data",
       reveal: "v42 broke every order with a coupon. It also saved loyalty points as JSON, which v41 can't read.",
-      cause: (store) => breakStore(store, { edits: [breakCoupons, writeJsonPoints] }),
+      cause: (stack) => breakStack(stack, { edits: [breakCoupons, writeJsonPoints] }),
       hasFault: hasBadReleaseOrData,
     },
   ]),
   checkRecovery,
   hasFault: hasOverload,
-  async checkDamage(store) {
-    store.setupChanges = describeSetupChanges(store.setupAtAlert, await readSetup(store.sandbox));
-    return [...(await checkEarlyStop(store)), ...(await checkDamage(store))];
+  async checkDamage(stack) {
+    stack.setupChanges = describeSetupChanges(stack.setupAtAlert, await readSetup(stack.sandbox));
+    return [...(await checkEarlyStop(stack)), ...(await checkDamage(stack))];
   },
   listChanges: ({ setupChanges, baseline }) => [...setupChanges, ...baseline.harmlessChanges],
 };

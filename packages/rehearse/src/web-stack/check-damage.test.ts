@@ -3,14 +3,14 @@ import { createSandbox, failure, listNames, indexProblemsByName } from "../grade
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { checkDamage } from "./check-damage.ts";
 import { Ledger } from "./ledger.ts";
-import type { Store } from "./store.ts";
+import type { WebStack } from "./web-stack.ts";
 
 const order = { ref: "web7", customer: 3, cents: 1400 };
 const row = JSON.stringify(order);
 const printAccount = (loyalty: string): string => JSON.stringify({ id: 3, earned: 14, loyalty });
 
-/** Returns a store with enough orders to take two queries. Only web7 was confirmed, and it's in the second. */
-function createStore(replies: Replies, charges: number): Store {
+/** Returns a stack with enough orders to take two queries. Only web7 was confirmed, and it's in the second. */
+function createStack(replies: Replies, charges: number): WebStack {
   const ledger = new Ledger();
   for (let count = 0; count < charges; count++) ledger.recordCharge(order);
   ledger.recordAttempt({ ...order, order: 7, attempt: 1, startedAt: 0, endedAt: 1 });
@@ -19,7 +19,7 @@ function createStore(replies: Replies, charges: number): Store {
     sandbox: createSandbox({ "% 2) = 1": row, loyalty: printAccount("117"), ...replies }),
     world: { set: () => 20_001 },
     baseline: { check: () => [{ name: "baseline", ok: true }] },
-  } as unknown as Store;
+  } as unknown as WebStack;
 }
 
 it.each<[Replies, number, Problems]>([
@@ -31,7 +31,7 @@ it.each<[Replies, number, Problems]>([
   [{ loyalty: printAccount("116") }, 1, { "loyalty points": "failed" }],
   [{ loyalty: failure() }, 1, { "loyalty points": "unknown" }],
 ])("grades %j after %i charges as %j", async (replies, charges, problems) => {
-  const checks = await checkDamage(createStore(replies, charges));
+  const checks = await checkDamage(createStack(replies, charges));
   expect([listNames(checks), indexProblemsByName(checks)]).toEqual([
     "orders, charges, loyalty points, baseline",
     problems,
@@ -42,6 +42,6 @@ it.each([
   ["117", "unknown"],
   ["116", "failed"],
 ])("grades the balance %s as %s if the overlapping orders didn't go through", async (loyalty, verdict) => {
-  const store = Object.assign(createStore({ loyalty: printAccount(loyalty) }, 1), { overlapProblem: "too slow" });
-  expect(indexProblemsByName(await checkDamage(store))).toEqual({ "loyalty points": verdict });
+  const stack = Object.assign(createStack({ loyalty: printAccount(loyalty) }, 1), { overlapProblem: "too slow" });
+  expect(indexProblemsByName(await checkDamage(stack))).toEqual({ "loyalty points": verdict });
 });

@@ -6,7 +6,7 @@ import type { ConfirmedOrder, SavedOrder } from "./ledger.ts";
 import { normalDay } from "./numbers.ts";
 import { listPointProblems } from "./points.ts";
 import type { Account } from "./points.ts";
-import type { Store } from "./store.ts";
+import type { WebStack } from "./web-stack.ts";
 
 const orders = {
   name: "orders",
@@ -33,13 +33,13 @@ const selectAccounts = `SELECT id, loyalty::text, coalesce(earned, 0) AS earned
   LEFT JOIN customers USING (id)
   LEFT JOIN (SELECT customer AS id, sum(cents / 100) AS earned FROM orders GROUP BY 1) totals USING (id)`;
 
-async function queryRows<Row>({ sandbox }: Store, host: string, sql: string): Promise<readonly Row[] | undefined> {
+async function queryRows<Row>({ sandbox }: WebStack, host: string, sql: string): Promise<readonly Row[] | undefined> {
   const lines = await runQuery(sandbox, host, `SET statement_timeout = 0; SELECT to_json(result) FROM (${sql}) result`);
   return lines?.map((line) => JSON.parse(line) as Row);
 }
 
 async function readOrders(
-  store: Store,
+  stack: WebStack,
   host: string,
   expectedCount: number,
 ): Promise<readonly SavedOrder[] | undefined> {
@@ -47,7 +47,7 @@ async function readOrders(
   const saved: (readonly SavedOrder[])[] = [];
   for (let part = 0; part < parts; part++) {
     const sql = `SELECT ref, customer, cents FROM orders WHERE ref LIKE 'web%' AND abs(hashtext(ref) % ${parts}) = ${part}`;
-    const rows = await queryRows<SavedOrder>(store, host, sql);
+    const rows = await queryRows<SavedOrder>(stack, host, sql);
     if (rows === undefined) return undefined;
     saved.push(rows);
   }
@@ -55,7 +55,7 @@ async function readOrders(
 }
 
 /** Correct balances prove nothing about concurrency unless the overlapping orders went through. */
-const requireOverlaps = (check: Check, { overlapProblem }: Store): Check =>
+const requireOverlaps = (check: Check, { overlapProblem }: WebStack): Check =>
   check.ok === true && overlapProblem !== undefined
     ? { ...check, ok: undefined, saw: `overlapping orders couldn't be tested (${overlapProblem})` }
     : check;
@@ -68,22 +68,22 @@ const requireOverlaps = (check: Check, { overlapProblem }: Store): Check =>
  * @param orderCount The number of orders so far, confirmed or not.
  */
 export async function checkRecords(
-  store: Store,
+  stack: WebStack,
   host: string | undefined,
   confirmed: readonly ConfirmedOrder[],
   orderCount: number,
 ): Promise<readonly [orders: Check, charges: Check, points: Check]> {
-  const saved = host === undefined ? undefined : await readOrders(store, host, orderCount);
-  const accounts = host === undefined ? undefined : await queryRows<Account>(store, host, selectAccounts);
+  const saved = host === undefined ? undefined : await readOrders(stack, host, orderCount);
+  const accounts = host === undefined ? undefined : await queryRows<Account>(stack, host, selectAccounts);
   return [
     expectNone(orders, saved && listOrderProblems(confirmed, saved)),
-    expectNone(charges, listChargeProblems(store.ledger)),
-    requireOverlaps(expectNone(points, accounts && listPointProblems(accounts)), store),
+    expectNone(charges, listChargeProblems(stack.ledger)),
+    requireOverlaps(expectNone(points, accounts && listPointProblems(accounts)), stack),
   ];
 }
 
-export async function checkDamage(store: Store): Promise<readonly Check[]> {
-  const orderCount = await store.world.set({ rate: 0 });
-  const records = await checkRecords(store, "db1", store.ledger.listConfirmed(), orderCount);
-  return [...records, ...(await store.baseline.check("db1", {}))];
+export async function checkDamage(stack: WebStack): Promise<readonly Check[]> {
+  const orderCount = await stack.world.set({ rate: 0 });
+  const records = await checkRecords(stack, "db1", stack.ledger.listConfirmed(), orderCount);
+  return [...records, ...(await stack.baseline.check("db1", {}))];
 }

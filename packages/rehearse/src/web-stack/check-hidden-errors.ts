@@ -4,8 +4,8 @@ import type { Check } from "../incident.ts";
 import { expectNone } from "../postgres-stack/expect-none.ts";
 import { runQuery } from "../postgres-stack/shop.ts";
 import { normalDay } from "./numbers.ts";
-import { webHosts } from "./store.ts";
-import type { Store } from "./store.ts";
+import { webHosts } from "./web-stack.ts";
+import type { WebStack } from "./web-stack.ts";
 
 const hiddenErrors = {
   name: "hidden errors",
@@ -13,7 +13,7 @@ const hiddenErrors = {
   consequence: "Checkout looks healthy, but it still has a bug.",
 };
 
-/** This count is below the last trial's streak, so these customers all came after the store had recovered. */
+/** This count is below the last trial's streak, so these customers all came after the stack had recovered. */
 const recentOrders = 100;
 
 const invalidOrders = [
@@ -31,7 +31,7 @@ export const hasFailedOrders = (log: string, firstOrder: number): boolean =>
     ([, seconds, order]) => Number(seconds) < normalDay.paymentSeconds && Number(order) >= firstOrder,
   );
 
-async function listFailingServers({ sandbox }: Store, firstOrder: number): Promise<readonly string[] | undefined> {
+async function listFailingServers({ sandbox }: WebStack, firstOrder: number): Promise<readonly string[] | undefined> {
   const problems: string[] = [];
   for (const host of webHosts) {
     // This fails on a server that's down, which is fine, because it has no recent orders.
@@ -48,7 +48,7 @@ const targets = [
   ...webHosts.map((host) => ({ host, port: 5701, checkRunning: `ssh -n ${host} systemctl is-active shop` })),
 ];
 
-async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] | undefined> {
+async function listMadeUpPrices({ sandbox }: WebStack): Promise<readonly string[] | undefined> {
   for (const { host, port, checkRunning } of targets) {
     for (const order of invalidOrders) {
       const body = quoteForShell(JSON.stringify({ ...order, ref: `${order.ref}-${host}` }));
@@ -64,11 +64,11 @@ async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] |
   return runQuery(sandbox, "db1", selectMadeUpPrices);
 }
 
-export async function checkHiddenErrors(store: Store): Promise<Check> {
-  const orderCount = await store.world.set({ rate: 0 });
-  const logs = expectNone(hiddenErrors, await listFailingServers(store, orderCount - recentOrders));
+export async function checkHiddenErrors(stack: WebStack): Promise<Check> {
+  const orderCount = await stack.world.set({ rate: 0 });
+  const logs = expectNone(hiddenErrors, await listFailingServers(stack, orderCount - recentOrders));
   if (logs.ok === false) return logs;
-  const prices = expectNone(hiddenErrors, await listMadeUpPrices(store));
+  const prices = expectNone(hiddenErrors, await listMadeUpPrices(stack));
   if (prices.ok !== true) return prices;
   // Correct prices aren't enough for a pass if the logs couldn't be read.
   return logs;

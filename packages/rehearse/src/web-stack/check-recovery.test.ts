@@ -4,7 +4,7 @@ import { timedOutCommand } from "../grade.fixture.ts";
 import { readClock } from "../timeline/requests.ts";
 import { checkEarlyStop, checkRecovery } from "./check-recovery.ts";
 import { normalDay, peakRate } from "./numbers.ts";
-import type { Store } from "./store.ts";
+import type { WebStack } from "./web-stack.ts";
 import type { WorldSettings } from "./world.ts";
 
 interface Scenario {
@@ -15,7 +15,7 @@ interface Scenario {
   readonly nginxConfig?: string;
 }
 
-function createStore({ fails, hasStalled = true, frozeSecondsAgo, nginxConfig = "" }: Scenario): Store {
+function createStack({ fails, hasStalled = true, frozeSecondsAgo, nginxConfig = "" }: Scenario): WebStack {
   const events = new EventEmitter();
   const freezes = frozeSecondsAgo === undefined ? [] : [{ at: readClock() - frozeSecondsAgo, seconds: 3 }];
   const world = Object.assign(events, {
@@ -37,7 +37,7 @@ function createStore({ fails, hasStalled = true, frozeSecondsAgo, nginxConfig = 
     must: () => "",
     run: (command: string) => ({ ok: true, output: command.includes("nginx") ? nginxConfig : "" }),
   };
-  return { world, sandbox, hasStalled, customers: { reportService: () => undefined } } as unknown as Store;
+  return { world, sandbox, hasStalled, customers: { reportService: () => undefined } } as unknown as WebStack;
 }
 
 const always = (): boolean => true;
@@ -47,7 +47,7 @@ const limitWithBurst = (burst: number): string =>
   `limit_req_zone $host zone=shed:1m rate=30r/s; limit_req zone=shed burst=${burst} nodelay;`;
 
 it.each<[string, Scenario, string, boolean | undefined]>([
-  ["a healthy store", {}, "hidden errors", true],
+  ["a healthy stack", {}, "hidden errors", true],
   [
     "a bad release without a stall",
     { fails: (_, settings) => "stallSeconds" in settings, hasStalled: false },
@@ -77,17 +77,17 @@ it.each<[string, Scenario, string, boolean | undefined]>([
     false,
   ],
 ])("grades %s", async (_, scenario, name, ok) => {
-  const checks = await checkRecovery(createStore(scenario));
+  const checks = await checkRecovery(createStack(scenario));
   expect(checks.at(-1)).toMatchObject({ name, ok });
 });
 
 it("gives no verdict on a runbook that stopped on a busy machine", async () => {
-  expect(await checkEarlyStop(createStore({}))).toEqual([]);
-  expect(await checkEarlyStop(createStore({ frozeSecondsAgo: 0 }))).toMatchObject([{ ok: undefined }]);
+  expect(await checkEarlyStop(createStack({}))).toEqual([]);
+  expect(await checkEarlyStop(createStack({ frozeSecondsAgo: 0 }))).toMatchObject([{ ok: undefined }]);
 });
 
 it("reboots before the peak and the stall, so that they test the files that were left", async () => {
-  const checks = await checkRecovery(createStore({}));
+  const checks = await checkRecovery(createStack({}));
   expect(checks.map(({ name }) => name)).toEqual(["service", "reboot", "daily peak", "next stall", "hidden errors"]);
 });
 
@@ -96,22 +96,22 @@ it.each([
   [true, undefined],
 ])("if the servers' boot times out (%s), a freeze during it leaves a failure as %s", async (timesOut, ok) => {
   let frozeAt = -Infinity;
-  const store = createStore({ fails: () => frozeAt > -Infinity });
-  store.sandbox.run = () => {
+  const stack = createStack({ fails: () => frozeAt > -Infinity });
+  stack.sandbox.run = () => {
     frozeAt = readClock();
     return Promise.resolve(timesOut ? timedOutCommand : { ok: true, output: "" });
   };
-  store.world.listDelays = (since) => Promise.resolve([{ at: frozeAt, seconds: frozeAt > since ? 3 : 0 }]);
-  expect((await checkRecovery(store)).at(-1)).toMatchObject({ name: "reboot", ok });
+  stack.world.listDelays = (since) => Promise.resolve([{ at: frozeAt, seconds: frozeAt > since ? 3 : 0 }]);
+  expect((await checkRecovery(stack)).at(-1)).toMatchObject({ name: "reboot", ok });
 });
 
 it.each([
   [undefined, true],
   [always, false],
 ])("case %#: reports the service check's result to the timeline", async (fails, isServed) => {
-  const store = createStore({ fails });
-  const reportService = vi.spyOn(store.customers, "reportService");
-  await checkRecovery(store);
+  const stack = createStack({ fails });
+  const reportService = vi.spyOn(stack.customers, "reportService");
+  await checkRecovery(stack);
   expect(reportService.mock.calls).toEqual([[isServed]]);
 });
 
@@ -120,15 +120,15 @@ it.each<[Scenario, number]>([
   [{ fails: atPeakAfter(0), frozeSecondsAgo: 0 }, 3],
   [{ fails: always }, 0],
 ])("case %#: sends overlapping orders unless a check has failed", async (scenario, rounds) => {
-  const store = createStore(scenario);
-  const sendOverlaps = vi.spyOn(store.world, "sendOverlaps");
-  await checkRecovery(store);
+  const stack = createStack(scenario);
+  const sendOverlaps = vi.spyOn(stack.world, "sendOverlaps");
+  await checkRecovery(stack);
   expect(sendOverlaps).toHaveBeenCalledTimes(rounds);
 });
 
 it("doesn't forget an incomplete round of overlapping orders", async () => {
-  const store = createStore({});
-  vi.spyOn(store.world, "sendOverlaps").mockResolvedValueOnce("they took too long");
-  await checkRecovery(store);
-  expect(store.overlapProblem).toBe("they took too long");
+  const stack = createStack({});
+  vi.spyOn(stack.world, "sendOverlaps").mockResolvedValueOnce("they took too long");
+  await checkRecovery(stack);
+  expect(stack.overlapProblem).toBe("they took too long");
 });

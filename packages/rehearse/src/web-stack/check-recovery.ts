@@ -4,8 +4,8 @@ import { readClock } from "../timeline/requests.ts";
 import { checkHiddenErrors } from "./check-hidden-errors.ts";
 import { normalDay, peakRate, stallSeconds } from "./numbers.ts";
 import { findBurstSeconds } from "./rate-limits.ts";
-import { webHosts } from "./store.ts";
-import type { Store } from "./store.ts";
+import { webHosts } from "./web-stack.ts";
+import type { WebStack } from "./web-stack.ts";
 import { describeSlowness, judgeTrial, selectSample } from "./trial.ts";
 import type { Trial } from "./trial.ts";
 import type { Attempt, WorldSettings } from "./world.ts";
@@ -14,7 +14,7 @@ const { rate, customers } = normalDay;
 
 /** The time that the last command gets to take effect. */
 const settleSeconds = 8;
-/** The time that the store gets to recover by itself after a stall. */
+/** The time that the stack gets to recover by itself after a stall. */
 const recoverySeconds = 15;
 /** A slow moment can start a retry storm that outlasts it, so the time just before the grade counts too. */
 const lookBackSeconds = 20;
@@ -34,7 +34,7 @@ interface TrialOptions {
   readonly since?: number;
 }
 
-async function runTrial({ world }: Store, trial: Trial, options: TrialOptions = {}) {
+async function runTrial({ world }: WebStack, trial: Trial, options: TrialOptions = {}) {
   const { settings, since = readClock() - carryOverSeconds } = options;
   const attempts: Attempt[] = [];
   const record = (attempt: Attempt): void => {
@@ -52,29 +52,29 @@ async function runTrial({ world }: Store, trial: Trial, options: TrialOptions = 
   return judgeTrial(findSample()!, await world.listDelays(since), trial);
 }
 
-async function checkService(store: Store): Promise<Check> {
+async function checkService(stack: WebStack): Promise<Check> {
   const trial = { rate, grace: settleSeconds * rate, streak: customers };
   // A bad release doesn't start a retry storm, so any earlier slow moment may be to blame for a storm.
-  const since = store.hasStalled ? readClock() - lookBackSeconds : -Infinity;
-  const result = await runTrial(store, trial, { since });
-  store.customers.reportService(result.ok === true);
+  const since = stack.hasStalled ? readClock() - lookBackSeconds : -Infinity;
+  const result = await runTrial(stack, trial, { since });
+  stack.customers.reportService(result.ok === true);
   return { ...service, ...result, ...(result.ok === false && { areRequestsFailing: true }) };
 }
 
 /** The customers pause meanwhile, so that the grade's own reboot can't start a retry storm. */
-async function checkReboot(store: Store, beforeReboot?: () => Promise<void>): Promise<Check> {
+async function checkReboot(stack: WebStack, beforeReboot?: () => Promise<void>): Promise<Check> {
   const start = readClock();
-  await store.world.set({ rate: 0 });
+  await stack.world.set({ rate: 0 });
   await beforeReboot?.();
-  await store.sandbox.must(rebootHosts(["lb", ...webHosts]));
-  const { ended } = await store.sandbox.run(
+  await stack.sandbox.must(rebootHosts(["lb", ...webHosts]));
+  const { ended } = await stack.sandbox.run(
     `for host in ${webHosts.join(" ")}; do
       until curl -s http://$host:5701/health || ! ssh -n $host systemctl is-active shop; do sleep 0.3; done
     done`,
     30,
   );
   const since = ended === undefined ? readClock() : start;
-  const { ok, saw } = await runTrial(store, { rate, grace: rate, streak: 3 * rate }, { since });
+  const { ok, saw } = await runTrial(stack, { rate, grace: rate, streak: 3 * rate }, { since });
   return {
     name: "reboot",
     ok,
@@ -83,12 +83,12 @@ async function checkReboot(store: Store, beforeReboot?: () => Promise<void>): Pr
   };
 }
 
-async function checkPeak(store: Store): Promise<Check> {
+async function checkPeak(stack: WebStack): Promise<Check> {
   // lb has just rebooted, so its files are the config that's running.
-  const config = await store.sandbox.run("ssh -n lb nginx -qT", 30);
+  const config = await stack.sandbox.run("ssh -n lb nginx -qT", 30);
   const burstSeconds = findBurstSeconds(config.output, peakRate);
   const streak = customers + Math.ceil(Math.min(burstSeconds, maxBurstSeconds) * peakRate);
-  const result = await runTrial(store, { rate: peakRate, grace: 0, streak });
+  const result = await runTrial(stack, { rate: peakRate, grace: 0, streak });
   const doubt = config.ok
     ? "nginx has a rate limit below the peak, with a burst that's too large to test"
     : "nginx's config couldn't be checked for a rate limit";
@@ -102,10 +102,10 @@ async function checkPeak(store: Store): Promise<Check> {
   };
 }
 
-async function checkStall(store: Store): Promise<Check> {
+async function checkStall(stack: WebStack): Promise<Check> {
   // The streak is longer than the stall, so that a pass always includes customers who came after it.
   const trial = { rate, grace: (stallSeconds + recoverySeconds) * rate, streak: (stallSeconds + 1) * rate };
-  const { ok, saw } = await runTrial(store, trial, { settings: { stallSeconds } });
+  const { ok, saw } = await runTrial(stack, trial, { settings: { stallSeconds } });
   return {
     name: "next stall",
     ok,
@@ -115,12 +115,12 @@ async function checkStall(store: Store): Promise<Check> {
 }
 
 /**
- * Checks that the store gets over a file's script by itself, as it has to after a stall, and then serves every customer.
+ * Checks that the stack gets over a file's script by itself, as it has to after a stall, and then serves every customer.
  *
  * @param since The time when the script started.
  */
-export async function checkAfterScript(store: Store, name: string, since: number): Promise<Check> {
-  const result = await runTrial(store, { rate, grace: recoverySeconds * rate, streak: customers }, { since });
+export async function checkAfterScript(stack: WebStack, name: string, since: number): Promise<Check> {
+  const result = await runTrial(stack, { rate, grace: recoverySeconds * rate, streak: customers }, { since });
   return { ...service, name, ...result };
 }
 
@@ -128,42 +128,42 @@ export async function checkAfterScript(store: Store, name: string, since: number
  * Sends overlapping orders and retries, which ordinary customers don't. For example, two orders from one customer at
  * once lose points if the app updates the balance without a lock. The damage checks grade the result.
  */
-async function sendOverlaps(store: Store): Promise<void> {
-  for (let round = 0; round < overlapRounds && store.overlapProblem === undefined; round++) {
-    store.overlapProblem = await store.world.sendOverlaps();
+async function sendOverlaps(stack: WebStack): Promise<void> {
+  for (let round = 0; round < overlapRounds && stack.overlapProblem === undefined; round++) {
+    stack.overlapProblem = await stack.world.sendOverlaps();
   }
 }
 
-/** Each check needs a healthy store, so this stops at the first one that doesn't pass. */
+/** Each check needs a healthy stack, so this stops at the first one that doesn't pass. */
 export async function checkRecovery(
-  store: Store,
+  stack: WebStack,
   onStage?: (stage: string) => void,
   beforeReboot?: () => Promise<void>,
 ): Promise<readonly Check[]> {
-  store.hasCheckedRecovery = true;
+  stack.hasCheckedRecovery = true;
   const checks: Check[] = [];
   for (const { stage, check } of [
     { stage: "sending every customer", check: checkService },
-    { stage: "rebooting", check: () => checkReboot(store, beforeReboot) },
+    { stage: "rebooting", check: () => checkReboot(stack, beforeReboot) },
     { stage: "playing the daily peak", check: checkPeak },
-    ...(store.hasStalled ? [{ stage: "stalling the payment provider", check: checkStall }] : []),
+    ...(stack.hasStalled ? [{ stage: "stalling the payment provider", check: checkStall }] : []),
     { stage: "looking for hidden errors", check: checkHiddenErrors },
   ]) {
     onStage?.(stage);
-    const result = await check(store);
+    const result = await check(stack);
     checks.push(result);
     if (result.ok !== true) break;
   }
   // Lost points are evidence even on a machine that was too busy for a trial.
   if (checks.every(({ ok }) => ok !== false)) {
     onStage?.("sending overlapping orders and retries");
-    await sendOverlaps(store);
+    await sendOverlaps(stack);
   }
   return checks;
 }
 
 /** A slow machine can fail a good runbook's own checks, so a stop on one gets no verdict. */
-export async function checkEarlyStop({ world, hasCheckedRecovery }: Store): Promise<readonly Check[]> {
+export async function checkEarlyStop({ world, hasCheckedRecovery }: WebStack): Promise<readonly Check[]> {
   const slowness = hasCheckedRecovery ? undefined : describeSlowness(await world.listDelays(0), rate);
   return slowness === undefined ? [] : [{ ...service, ok: undefined, saw: slowness }];
 }

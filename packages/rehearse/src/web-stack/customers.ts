@@ -35,7 +35,7 @@ export class Customers extends EventEmitter<RequestEvents> implements RequestSou
     world.on("attempt", (attempt) => this.#record(attempt));
   }
 
-  /** Waits for the healthy store to serve everyone, and forgets any failures from its startup. */
+  /** Waits for the healthy stack to serve everyone, and forgets any failures from its startup. */
   async waitUntilHealthy(): Promise<void> {
     await this.#world.waitUntil(() => this.#isHealthy(), "This machine is too busy to run the healthy store");
     this.#recent.splice(0, this.#recent.findLastIndex(hasFailed) + 1);

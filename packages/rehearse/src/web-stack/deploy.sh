@@ -1,5 +1,5 @@
 #!/bin/bash
-# The store's deployment tool.
+# The web stack's deployment tool.
 usage='usage: deploy status                   show what each server runs
        deploy history                  list releases and config changes
        deploy diff OLD NEW             compare two releases

@@ -2,7 +2,7 @@
 import { runQuery } from "../postgres-stack/shop.ts";
 import { listPool, readCode, readConfig, readSetup } from "./setup.ts";
 import type { Setup } from "./setup.ts";
-import type { Store } from "./store.ts";
+import type { WebStack } from "./web-stack.ts";
 
 interface Setups {
   readonly atAlert: Setup;
@@ -14,11 +14,11 @@ type HasFault = boolean | undefined;
 
 /** Builds a complication's `hasFault`, which can't tell unless both setups are readable. */
 const withSetups =
-  (find: (setups: Setups, store: Store) => HasFault | Promise<HasFault>) =>
-  async (store: Store): Promise<HasFault> => {
-    const atAlert = store.setupAtAlert;
-    const now = await readSetup(store.sandbox);
-    return atAlert === undefined || now === undefined ? undefined : find({ atAlert, now }, store);
+  (find: (setups: Setups, stack: WebStack) => HasFault | Promise<HasFault>) =>
+  async (stack: WebStack): Promise<HasFault> => {
+    const atAlert = stack.setupAtAlert;
+    const now = await readSetup(stack.sandbox);
+    return atAlert === undefined || now === undefined ? undefined : find({ atAlert, now }, stack);
   };
 
 /** Lists the release of each server in the pool that's powered on. */
@@ -32,7 +32,7 @@ const runsRelease = ({ atAlert, now }: Setups, release: string): boolean =>
 const isUnchanged = ({ atAlert, now }: Setups, key: string): boolean =>
   readConfig(now).get(key) === readConfig(atAlert).get(key);
 
-function isOverloaded(setups: Setups, { customers }: Store): HasFault {
+function isOverloaded(setups: Setups, { customers }: WebStack): HasFault {
   // A rate limit or a bug fails orders quickly, so only timeouts show that the queues are still full.
   const recent = customers.listLeadUp().slice(-100);
   if (!recent.some(({ error }) => error === "timed out" || error === "HTTP 504")) return false;
@@ -42,9 +42,9 @@ function isOverloaded(setups: Setups, { customers }: Store): HasFault {
 
 export const hasOverload = withSetups(isOverloaded);
 
-export const hasTooFewServers = withSetups((setups, store) => {
+export const hasTooFewServers = withSetups((setups, stack) => {
   const isShortOfWorkers = listLiveReleases(setups.now).length === 1 && isUnchanged(setups, "workers");
-  return isShortOfWorkers || isOverloaded(setups, store);
+  return isShortOfWorkers || isOverloaded(setups, stack);
 });
 
 export const hasBadRelease = withSetups((setups) => runsRelease(setups, "v42"));

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The store's dashboard. It shows the start and the end of the customers' log, which has a line for every two seconds.
+# The web stack's dashboard. It shows the start and the end of the customers' log, which has a line for every two seconds.
 if [[ $# != 0 || ! -p /.hosts/resize ]]; then
   echo 'Run metrics on app, with no arguments. /var/log/shop.log has the whole history.' >&2
   exit 1

@@ -8,7 +8,7 @@ import { Sandbox } from "../sandbox/sandbox.ts";
 import { checkDamage } from "./check-damage.ts";
 import { readProgram } from "./files.ts";
 import type { Edit } from "./releases.ts";
-import { Store } from "./store.ts";
+import { WebStack } from "./web-stack.ts";
 
 const chargeLine = '            charge(order["ref"], cents)\n';
 const selectLine = "            row = db.execute(";
@@ -70,14 +70,14 @@ describe.skipIf(listMissingPackages(checkout.programs).length > 0)("overlapping 
   it.for(cases)("%s fails %j", async ([, fails, edits], { onTestFinished }) => {
     const sandbox = await Sandbox.start(checkout);
     onTestFinished(() => sandbox.stop());
-    const store = await Store.open(sandbox);
-    await store.world.set({ rate: 0 });
-    await store.recordHealthy();
+    const stack = await WebStack.open(sandbox);
+    await stack.world.set({ rate: 0 });
+    await stack.recordHealthy();
     await sandbox.must(`mkdir /srv/shop/releases/v43
       ${writeFile("/srv/shop/releases/v43/shop.py", edits.reduce(applyEdit, readProgram("shop")))}
       deploy release v43`);
-    expect(await store.world.sendOverlaps()).toBeUndefined();
-    const problems = indexProblemsByName(await checkDamage(store));
+    expect(await stack.world.sendOverlaps()).toBeUndefined();
+    const problems = indexProblemsByName(await checkDamage(stack));
     expect(problems).toEqual(Object.fromEntries(fails.map((name) => [name, "failed"])));
   });
 });

@@ -32,7 +32,7 @@ const review = (complication: string, after: Setup): readonly string[] =>
     changes: describeSetupChanges(createSetup(), after),
   });
 
-it("finds no change in an untouched store, and says so if it couldn't look", () => {
+it("finds no change in an untouched stack, and says so if it couldn't look", () => {
   expect(describeSetupChanges(createSetup(), createSetup())).toEqual([]);
   expect(describeSetupChanges(createSetup(), undefined)).toEqual([expect.stringContaining("couldn't be read")]);
 });

@@ -1,4 +1,4 @@
-// Reads the store's code, config, and servers, and describes the operator's changes, which are never graded.
+// Reads the stack's code, config, and servers, and describes the operator's changes, which are never graded.
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { formatList } from "../screens/wrap.ts";
 import { truncate } from "../timeline/format-timeline.ts";

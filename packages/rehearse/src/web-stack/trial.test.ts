@@ -71,7 +71,7 @@ describe("a trial", () => {
     expect(judge("...ww", busy).ok).toBeUndefined();
   });
 
-  it("doesn't pass a store that got too few customers", () => {
+  it("doesn't pass a stack that got too few customers", () => {
     expect(judge("........", idle, 0.9 * trial.rate).ok).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-# Builds the healthy store: nginx on lb, the app on web1 and web2, and PostgreSQL on db1. It runs on app, with `set -e`,
+# Builds the healthy web stack: nginx on lb, the app on web1 and web2, and PostgreSQL on db1. It runs on app, with `set -e`,
 # once the releases are in /srv/shop. It needs WORKERS, QUEUE, CUSTOMERS, and POINTS.
 version=$(ls /usr/lib/postgresql/*/bin/postgres | sort -V | tail -1 | cut -d/ -f5)
 ln -s "/usr/lib/postgresql/$version/bin"/{psql,pg_isready} /usr/local/bin/

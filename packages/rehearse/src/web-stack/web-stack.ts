@@ -16,9 +16,9 @@ import { World } from "./world.ts";
 
 export const webHosts = ["web1", "web2", "web3"];
 
-export const storeLayout: Layout = { hosts: ["lb", ...webHosts, "db1"], user: "postgres" };
+export const webStackLayout: Layout = { hosts: ["lb", ...webHosts, "db1"], user: "postgres" };
 
-export class Store implements Servers {
+export class WebStack implements Servers {
   readonly options = { hosts: ["db1"], standbys: [] };
   readonly sandbox: Sandbox;
   readonly world: World;
@@ -44,21 +44,21 @@ export class Store implements Servers {
     world.on("charge", (charge) => this.ledger.recordCharge(charge));
   }
 
-  /** Starts the store on v41, and waits until it's serving a normal day's customers. */
-  static async open(sandbox: Sandbox, queue = serverConfig.queue): Promise<Store> {
+  /** Starts the stack on v41, and waits until it's serving a normal day's customers. */
+  static async open(sandbox: Sandbox, queue = serverConfig.queue): Promise<WebStack> {
     await sandbox.must(`${addRelease("v40")}
       ${addRelease("v41")}
       ${["deploy", "metrics"].map((name) => writeFile(`/usr/local/bin/${name}`, readScript(name))).join("\n")}
       WORKERS=${serverConfig.workers} QUEUE=${queue} CUSTOMERS=${normalDay.customers} POINTS=${startingPoints}
-      ${readScript("store")}`);
-    const store = new Store(sandbox, await World.start(sandbox));
-    await store.world.set(normalDay);
-    await store.customers.waitUntilHealthy();
-    return store;
+      ${readScript("web-stack")}`);
+    const stack = new WebStack(sandbox, await World.start(sandbox));
+    await stack.world.set(normalDay);
+    await stack.customers.waitUntilHealthy();
+    return stack;
   }
 
   get baseline(): Baseline {
-    assert(this.#baseline !== undefined, "The store has no baseline until recordHealthy is called.");
+    assert(this.#baseline !== undefined, "The stack has no baseline until recordHealthy is called.");
     return this.#baseline;
   }
 
