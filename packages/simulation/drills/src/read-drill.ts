@@ -46,7 +46,7 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
     const context = new ParseContext(fileName, names);
     for (const { at, message, hint } of parsed.diagnostics) context.reject(at, "", message, hint);
     const faultNames = { incidents: listKeys(tree, "faults"), rollouts: listKeys(tree, "releases") };
-    const file = createDrillFileReader(faultNames).read(tree, "", context);
+    const file = createDrillFileReader(faultNames).read(dropOverriddenOrder(tree), "", context);
     if (file === undefined || context.problems.length > 0) throw new DeclarationError(context.sortedProblems());
     const drill = buildDrill(file, graph);
     const reject = createReject(tree, fileName);
@@ -61,6 +61,12 @@ export function readDrill(text: string, fileName: string, readFile?: (name: stri
   }
   return { ...first!, variants };
 }
+
+/** Unlike other former keys, `evening` may be in a stored drill along with `order`, which overrides it. */
+const dropOverriddenOrder = (tree: YamlNode): YamlNode =>
+  tree.kind === "map" && findEntry(tree, "order") !== undefined
+    ? { ...tree, entries: tree.entries.filter(({ key }) => key !== "evening") }
+    : tree;
 
 const buildFirstScreenKey = ({ name, begins, pagedAt, ends, leads, graph }: Drill): string =>
   JSON.stringify([name, begins, pagedAt, ends, leads, Object.keys(graph.services)]);
