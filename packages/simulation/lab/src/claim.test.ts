@@ -90,3 +90,12 @@ it("requires a control with the opposite expectation for the same property or me
   );
   expect(controlProblem(tails, holds("tossed", { seeds: 9 }))).toContain('expects "holds" for tossed');
 });
+
+it.each<[string, object]>([
+  ["it", { says: "Old" }],
+  ["its control", { control: { ...valid.control, says: "Old" } }],
+])("rejects a claim if %s has the old name for its description", (subject, changes) => {
+  expect(() => claim({ ...valid, ...changes })).toThrow(
+    `${subject} uses the old name \`says\`. Rename it to \`description\`.`,
+  );
+});

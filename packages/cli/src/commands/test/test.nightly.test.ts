@@ -1,6 +1,7 @@
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseSavedTest } from "@fieldbook/host";
 import type { SavedTest } from "@fieldbook/host";
 import { afterAll, expect, test } from "vitest";
 import { runFieldbook } from "../../fieldbook.fixture.ts";
@@ -88,8 +89,9 @@ test("replays a run saved by release fe077304, and still saves the same settings
     code: 1,
     out: expect.stringContaining("n0 responded to “Please echo 125” with “n1 says no”") as string,
   });
+  const converted = parseSavedTest(readFileSync(saved, "utf8"), saved)!;
   await runFieldbook(...echo, "--seed", "1", "--save", saved, "--", "wrong");
-  expect((JSON.parse(readFileSync(saved, "utf8")) as SavedTest).request).toEqual(request);
+  expect((JSON.parse(readFileSync(saved, "utf8")) as SavedTest).request).toEqual(converted.request);
 });
 
 test("saves a failure that can be exported without the program", async () => {

@@ -180,6 +180,15 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
 });
 
 describe("fieldbook.yaml", () => {
+  it("reads the former key for a description", () => {
+    const declaration = `${yaml}items:
+  - { reword: one-owner, says: One team. }
+  - { add: own-item, says: Ours., evidence: A day., validDays: 9 }
+`;
+    const read = (text: string) => readDeclaration(text, "fieldbook.yaml", items, handbook).items;
+    expect(read(declaration)).toEqual(read(declaration.replaceAll("says:", "description:")));
+  });
+
   it("drops, rewords, and adds items", () => {
     const declaration = `${yaml}items:
   - { drop: backup-restored, why: none }

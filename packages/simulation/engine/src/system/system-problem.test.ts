@@ -2,6 +2,7 @@ import { uniform } from "@fieldbook/kernel";
 import { expect, it } from "vitest";
 import { defineSystem } from "./define-system.ts";
 import type { NodeDefinition } from "../nodes/node.ts";
+import { defineProperty } from "../properties/define-property.ts";
 import { runSystem } from "./run-system.ts";
 import { StandstillError } from "../simulation/livelock.ts";
 import type { SystemDefinition } from "./system.ts";
@@ -155,4 +156,42 @@ it("fails on a message that no version handles, but replies to one that only the
   expect(broken.message).toContain('message type "ask" has no handler in `on`');
   const old = runSystem(defineSystem({ ...definition, node: silent, next: node }), { seed: 1 });
   expect(old.run.history[0]!.outcome).toBe("fail");
+});
+
+const [anyProperty] = definition.properties;
+
+it.each<[section: string, old: string, current: string, changes: object]>([
+  ["the system", "says", "description", { says: "Echo" }],
+  ["the system", "chaos", "faultDuration", { chaos: 7_000 }],
+  ["the system", "harm", "counterexamples", { harm: {} }],
+  ["`nodes`", "says", "description", { nodes: { ...definition.nodes, says: "One" } }],
+  ['property "any"', "says", "description", { properties: [{ ...anyProperty, says: "Rule" }] }],
+  ['mutant "idle"', "says", "description", { mutants: [{ id: "idle", seen: "", node: () => node, says: "Bug" }] }],
+  [
+    'its metric "busy"',
+    "lasts",
+    "duration",
+    { measures: { metrics: { busy: { label: "", lasts: () => () => true } } } },
+  ],
+])("rejects %s with the old name %s", (section, old, current, changes) => {
+  expect(() => defineSystem({ ...definition, ...changes })).toThrow(
+    `System "servers": ${section} uses the old name \`${old}\`. Rename it to \`${current}\`.`,
+  );
+});
+
+it("rejects a shared property with an old name", () => {
+  expect(() => defineProperty({ ...anyProperty, says: "Rule" } as never)).toThrow('"any" uses the old name `says`');
+});
+
+it.each<[subject: string, check: object]>([
+  ['the result of property "any"', { judge: () => ({ verdict: "holds", says: "Fine" }) }],
+  ['the result of property "any"', { judge: () => ({ verdict: "violated", message: "A", says: "B" }) }],
+  ['the violation "lost"', { watch: () => () => ({ code: "lost", values: {}, says: "Lost" }) }],
+])("fails a run if %s has the old name for its message", (subject, check) => {
+  const system = defineSystem({ ...definition, properties: [{ id: "any", description: "", ...check } as never] });
+  for (const options of [{}, { judge: ["any"] }]) {
+    expect(() => runSystem(system, { seed: 1 }, options)).toThrow(
+      `${subject} uses the old name \`says\`. Rename it to \`message\`.`,
+    );
+  }
 });

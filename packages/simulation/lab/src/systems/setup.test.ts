@@ -17,6 +17,7 @@ const run = (system: string, changes: object): unknown =>
 
 it.each([
   [{ measureFrom: 5 }, 'Scenario "mine": `setup` has no field "measureFrom". Use measuredFrom.'],
+  [{ lasts: 5 }, "`setup` uses the old name `lasts`. Rename it to `duration`."],
   [{ lasting: 5 }, '`setup` has no field "lasting". Valid options: nodes, clients, calls, duration, measuredFrom, '],
   [{ calls: { ...calls, writs: 50 } }, '`calls` has no field "writs". Use writes.'],
   [{ calls: { pause: 1_000 } }, '`calls` needs the field "timeout".'],
