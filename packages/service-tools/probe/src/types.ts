@@ -130,7 +130,7 @@ export interface Finding {
   readonly summary: string;
   /** Whether the evidence can't tell a bug from bookkeeping. */
   readonly needsReview: boolean;
-  /** Other keys that accept it, because an earlier release reported it under one of them. The first is 0.5.0's. */
+  /** Keys in former formats that also accept it. The first has the more recent format. */
   readonly formerKeys: readonly string[];
   /** Advice that fits better than its check's usual fix. */
   readonly fix?: string;

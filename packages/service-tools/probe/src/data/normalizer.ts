@@ -15,8 +15,8 @@ export interface DataHints {
 }
 
 /**
- * `data` decides verdicts. `with-expiring` adds the Redis keys that may be a cache. `former-keys` is what 0.4.0 compared,
- * with every time and UUID masked, and only serves to match the keys that users accepted then.
+ * `data` decides verdicts. `with-expiring` adds the Redis keys that may be a cache. `former-keys` masks every time and
+ * UUID, and only serves to match the former keys in users' accepted files.
  */
 export type View = "data" | "with-expiring" | "former-keys";
 

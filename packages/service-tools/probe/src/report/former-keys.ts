@@ -1,5 +1,5 @@
-// The keys of 0.4.0 and 0.5.0, such as "lost POST /orders (audit)". Users still have them in their accepted files, so a
-// finding lists every key that those releases could have given it. Nothing here decides whether there's a finding.
+// Keys in the two former formats, such as "lost POST /orders (audit)". Users still have them in their accepted files, so a
+// finding lists every such key that it could have had. Nothing here decides whether there's a finding.
 import { nameTables } from "../checks/alarm.ts";
 import type { Alarm, KeyParts } from "../checks/alarm.ts";
 import type { FaultFacts } from "../checks/fault-facts.ts";
@@ -56,7 +56,7 @@ export function listFormerKeys({ route }: Step, alarm: Alarm): string[] {
 
 const isAboutResponses = ({ key }: Finding): boolean => parseKey(key).items.some(isResponse);
 
-/** Whether 0.5.0 reported one finding as part of another. It put a race under the key with the most tables. */
+/** Whether one finding's former key was another's. A race went under the key with the most tables. */
 function wasPartOf(part: Finding, whole: Finding): boolean {
   // A wrong response has the old key of every overlap that it occurs in, whatever data went wrong there.
   if (isAboutResponses(whole) && !isAboutResponses(part)) return false;

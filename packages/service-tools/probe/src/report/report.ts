@@ -56,7 +56,7 @@ export interface Report extends Omit<Result, "findings"> {
   readonly inferred: readonly string[];
   /** Accepted keys that match no finding. It's empty after a quick run, or if a verdict is missing. */
   readonly unusedKeys: readonly string[];
-  /** Accepted keys from an earlier release that cover several findings, each with the keys to replace it with. */
+  /** Accepted keys in a former format that cover several findings, each with the keys to replace it with. */
   readonly broadKeys: readonly { readonly key: string; readonly covers: readonly string[] }[];
 }
 
