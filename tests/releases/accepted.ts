@@ -9,12 +9,33 @@ interface AcceptedChange {
   readonly cases: Readonly<Record<string, readonly string[]>>;
 }
 
-const file = join(import.meta.dirname, "testdata", "accepted.json");
+/** An upgrade step from the changelog. Without it, these command lines would only compare an error. */
+interface Upgrade {
+  /** Arguments to append. */
+  readonly add?: readonly string[];
+  readonly remove?: string;
+  readonly cases: readonly string[];
+}
 
-export const accepted = JSON.parse(readFileSync(file, "utf8")) as readonly AcceptedChange[];
+const acceptedFile = join(import.meta.dirname, "testdata", "accepted.json");
+const upgradesFile = join(import.meta.dirname, "testdata", "upgrades.json");
+
+export const accepted = JSON.parse(readFileSync(acceptedFile, "utf8")) as readonly AcceptedChange[];
+export const upgrades = JSON.parse(readFileSync(upgradesFile, "utf8")) as readonly Upgrade[];
 
 /** A new recording has every change. */
-export const clearAccepted = (): void => writeFileSync(file, "[]\n");
+export function clearAccepted(): void {
+  for (const file of [acceptedFile, upgradesFile]) writeFileSync(file, "[]\n");
+}
+
+/** Returns a recorded command line as it is after its user has followed the changelog. */
+export function upgradeArguments(caseName: string, args: readonly string[]): string[] {
+  const steps = upgrades.filter(({ cases }) => cases.includes(caseName));
+  return [
+    ...args.filter((arg) => !steps.some(({ remove }) => remove === arg)),
+    ...steps.flatMap(({ add = [] }) => add),
+  ];
+}
 
 export const listAcceptedDifferences = (caseName: string): string[] =>
   accepted.flatMap(({ cases }) => cases[caseName] ?? []);

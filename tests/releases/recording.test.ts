@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
-import { accepted } from "./accepted.ts";
+import { accepted, upgrades } from "./accepted.ts";
 import { cases } from "./cases/all.ts";
 import { readOwnRecording } from "./own-tests/recording.ts";
 import { readRecording } from "./recording.ts";
@@ -21,6 +21,11 @@ it("gives every accepted difference a case and a reason", () => {
     expect(Object.keys(affected).filter((name) => !caseNames.has(name))).toEqual([]);
     expect(because).toMatch(/\w \w.*\.$/);
   }
+});
+
+it("only has upgrade steps for recorded command lines", () => {
+  const { invocations } = readOwnRecording();
+  expect(upgrades.flatMap((upgrade) => upgrade.cases).filter((name) => !(name in invocations))).toEqual([]);
 });
 
 it("won't record this checkout over a released version", () => {

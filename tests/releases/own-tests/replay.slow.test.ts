@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { repoPath } from "../../../tools/shared/paths.mjs";
-import { listAcceptedDifferences } from "../accepted.ts";
+import { listAcceptedDifferences, upgradeArguments } from "../accepted.ts";
 import { listDifferences } from "../compare.ts";
 import { readOwnRecording } from "./recording.ts";
 import { startReplayer } from "./replayer.ts";
@@ -20,11 +20,10 @@ describe(
   () => {
     for (const [name, invocation] of Object.entries(invocations)) {
       it(`${name} ${invocation.source}`, async () => {
-        const output = await replayer.run(invocation);
+        const args = upgradeArguments(name, invocation.args);
+        const output = await replayer.run({ ...invocation, args });
         const differences = listDifferences(results[name]!, summarizeOutput(output));
-        expect(differences, `fieldbook ${invocation.args.join(" ")}\n${output.stderr}`).toEqual(
-          listAcceptedDifferences(name),
-        );
+        expect(differences, `fieldbook ${args.join(" ")}\n${output.stderr}`).toEqual(listAcceptedDifferences(name));
       });
     }
   },
