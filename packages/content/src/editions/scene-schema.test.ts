@@ -42,6 +42,19 @@ it("reads a scene from an edition's own claim", () => {
   expect(fixes[0]!.values).toMatchObject({ policy: "budget" });
 });
 
+it("accepts the keys that have no effect, and leaves them out of the claim", () => {
+  writeEdition(
+    plan
+      .replace("leavesOut:", "found: It failed.\n    why: Retries.\n    leavesOut:")
+      .replace("label: With", "found: It held.\n      why: A budget.\n      label: With")
+      .replace("fixes:", "predict: { until: 20000 }\n      fixes:"),
+  );
+  const claim = assemble().claims.get("ours")!;
+  const keys = [claim, claim.control, claim.scene!.watch].flatMap((part) => Object.keys(part));
+  expect(keys.filter((key) => ["guess", "found", "why", "button"].includes(key))).toEqual([]);
+  expect(claim.scene).not.toHaveProperty("predict");
+});
+
 it.each([
   ["knobs: [policy, offered, retries]", { parameter: "offered" }],
   ["knobs: [offered]\n    slider: { parameter: retries }", { parameter: "retries" }],
