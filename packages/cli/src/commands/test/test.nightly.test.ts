@@ -90,7 +90,7 @@ test("replays a run saved by release fe077304, and still saves the same settings
     out: expect.stringContaining("n0 responded to “Please echo 125” with “n1 says no”") as string,
   });
   const converted = parseSavedTest(readFileSync(saved, "utf8"), saved)!;
-  await runFieldbook(...echo, "--seed", "1", "--save", saved, "--", "wrong");
+  await runFieldbook(...echo, "--seed", "1", "--save", saved, "--force", "--", "wrong");
   expect((JSON.parse(readFileSync(saved, "utf8")) as SavedTest).request).toEqual(converted.request);
 });
 
