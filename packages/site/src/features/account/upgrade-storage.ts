@@ -93,7 +93,7 @@ function planChanges(storage: Storage, state: SyncState): ReadonlyMap<string, st
   return new Map([...changes].filter(([key, value]) => value !== storage.getItem(key)));
 }
 
-function write(storage: Storage, key: string, value: string | null): void {
+function storeOrDelete(storage: Storage, key: string, value: string | null): void {
   if (value === null) storage.removeItem(key);
   else storage.setItem(key, value);
 }
@@ -112,11 +112,11 @@ export function upgradeStorage(storage: Storage): boolean {
   const changes = planChanges(storage, state);
   const original = [...changes.keys(), syncStateKey].map((key) => [key, storage.getItem(key)] as const);
   try {
-    for (const [key, value] of changes) write(storage, key, value);
+    for (const [key, value] of changes) storeOrDelete(storage, key, value);
     if (JSON.stringify(state) !== originalState) storeState(storage, state);
   } catch (error) {
     for (const [key] of original) storage.removeItem(key);
-    for (const [key, value] of original) write(storage, key, value);
+    for (const [key, value] of original) storeOrDelete(storage, key, value);
     throw error;
   }
   return changes.size > 0;
