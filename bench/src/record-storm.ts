@@ -7,8 +7,8 @@ import {
   Sandbox,
   serverConfig,
   stallSeconds,
-  Store,
-  storeLayout,
+  WebStack,
+  webStackLayout,
 } from "@fieldbook/rehearse/testing";
 import type { Attempt } from "@fieldbook/rehearse/testing";
 import { writeFileSync } from "node:fs";
@@ -16,7 +16,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 interface Scenario {
   readonly backoffSeconds?: number;
-  readonly mitigate?: (store: Store) => Promise<unknown>;
+  readonly mitigate?: (stack: WebStack) => Promise<unknown>;
 }
 
 type Result = Omit<Attempt, "customer" | "cents">;
@@ -28,10 +28,10 @@ const runsPerScenario = 2;
 /** Long enough for the last customer to give up, and for the queues to empty. */
 const drainSeconds = 25;
 
-const restart = ({ sandbox }: Store) =>
+const restart = ({ sandbox }: WebStack) =>
   sandbox.must("ssh -n web1 systemctl restart shop & ssh -n web2 systemctl restart shop && wait $!");
 
-const limitAtProxy = ({ sandbox }: Store, rate: number) =>
+const limitAtProxy = ({ sandbox }: WebStack, rate: number) =>
   sandbox.must(`echo 'limit_req_zone $server_port zone=shed:1m rate=${rate}r/s; limit_req zone=shed burst=5 nodelay;' |
     ssh lb 'cat > /etc/nginx/conf.d/shed.conf && systemctl reload nginx'`);
 
@@ -40,7 +40,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   restart: { mitigate: restart },
   "restart-without-backoff": { backoffSeconds: 0, mitigate: restart },
   "restart-with-long-backoff": { backoffSeconds: 4, mitigate: restart },
-  "limit-attempts": { mitigate: (store) => limitAtProxy(store, 20) },
+  "limit-attempts": { mitigate: (stack) => limitAtProxy(stack, 20) },
   "limit-customers": { mitigate: ({ world }) => world.set({ rate: 20 }) },
 };
 
@@ -50,7 +50,7 @@ export function countFailedCustomers(attempts: readonly Result[], chargedRefs: R
   return { gaveUp: failed.length, chargedAnyway: failed.filter(({ order }) => chargedRefs.has(`web${order}`)).length };
 }
 
-/** Whether the store kept up before the stall, at close to its nominal speed. Otherwise, the machine is too busy. */
+/** Whether the stack kept up before the stall, at close to its nominal speed. Otherwise, the machine is too busy. */
 export function isHealthyBaseline(attempts: readonly Result[]): boolean {
   const totalSeconds = attempts.reduce((sum, { startedAt, endedAt }) => sum + endedAt - startedAt, 0);
   return (
@@ -68,11 +68,11 @@ async function waitForBaseline(attempts: readonly Result[]): Promise<number> {
     if (isHealthyBaseline(attempts.filter(({ endedAt }) => endedAt >= start))) return start;
     await sleep(1000);
   }
-  throw new Error(`The store was still slow after ${maxWaitSeconds} s without a stall. Use a quieter machine.`);
+  throw new Error(`The stack was still slow after ${maxWaitSeconds} s without a stall. Use a quieter machine.`);
 }
 
-async function record(store: Store, { backoffSeconds = normalDay.backoffSeconds, mitigate }: Scenario) {
-  const { world } = store;
+async function record(stack: WebStack, { backoffSeconds = normalDay.backoffSeconds, mitigate }: Scenario) {
+  const { world } = stack;
   await world.set({ backoffSeconds });
   const attempts: Attempt[] = [];
   const chargedRefs = new Set<string>();
@@ -82,7 +82,7 @@ async function record(store: Store, { backoffSeconds = normalDay.backoffSeconds,
 
   await world.set({ stallSeconds });
   await sleepUntil(schedule.mitigateAt);
-  await mitigate?.(store);
+  await mitigate?.(stack);
   await sleepUntil(schedule.endAt);
   await world.set({ rate: 0 });
   await sleepUntil(schedule.endAt + drainSeconds);
@@ -107,9 +107,9 @@ async function record(store: Store, { backoffSeconds = normalDay.backoffSeconds,
 }
 
 async function recordInSandbox(scenario: Scenario) {
-  const sandbox = await Sandbox.start(storeLayout);
+  const sandbox = await Sandbox.start(webStackLayout);
   try {
-    return await record(await Store.open(sandbox), scenario);
+    return await record(await WebStack.open(sandbox), scenario);
   } finally {
     await sandbox.stop();
   }

@@ -50,7 +50,7 @@ class EventReader {
   /** Besides the reader's messages, the diagram has their replies, responses to clients, and any that cause a note. */
   #findMessage(event: HandledEvent, note: Note | undefined): Envelope | undefined {
     const { rules, offered, rows, plan } = this.#position;
-    const { body, fate: key, cause, inner } = event;
+    const { body, deliveryKey: key, cause, inner } = event;
     // A message to a frozen node was drawn when it arrived.
     if (body === undefined || inner || rows.some((row) => "message" in row && row.message.key === key))
       return undefined;
@@ -58,7 +58,7 @@ class EventReader {
     if (own !== undefined) return own;
     const origin = this.#rerun.run.handled[cause]!;
     const [from, to] = [this.#getNode(origin), this.#getNode(event)];
-    const isReply = offered.some((message) => message.key === origin.fate && message.from === to);
+    const isReply = offered.some((message) => message.key === origin.deliveryKey && message.from === to);
     if (!isReply && note === undefined && event.kind !== "return") return undefined;
     const label = rules.cast.label(body, plan.mutant);
     if (label === undefined || !(from in rules.cast.lanes && to in rules.cast.lanes)) return undefined;
@@ -113,7 +113,7 @@ export function advance(position: Position, until: Microseconds, moveRows: reado
   }
   return {
     ...position,
-    plan: { ...plan, until, fates: result.run.fates },
+    plan: { ...plan, until, deliverySchedule: result.run.deliverySchedule },
     offered: [...position.offered, ...result.stopped],
     held: [...position.held, ...result.stopped.filter((message) => !isBlocked(faults, message))],
     facts: reader.facts,

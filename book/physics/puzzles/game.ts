@@ -41,7 +41,7 @@ export function startGame(rules: Rules, isFixed: boolean): Position {
     ),
     mutant,
     faults: [],
-    fates: new Map(),
+    deliverySchedule: new Map(),
     clocks: [],
     core: [],
     calm: true,
@@ -100,9 +100,12 @@ const advanceOneTick = (position: Position, rows: readonly RowContent[] = []): P
 
 function deliver(position: Position, message: Envelope): Position {
   const { plan, faults } = position;
-  const fates = new Map(plan.fates).set(message.key, [plan.until + 1 - message.sentAt]);
+  const deliverySchedule = new Map(plan.deliverySchedule).set(message.key, [plan.until + 1 - message.sentAt]);
   const unread: RowContent = { kind: "delivered", message, note: ["can’t read it yet", "gone"] };
-  return advanceOneTick({ ...position, plan: { ...plan, fates } }, faults.has(`pause.${message.to}`) ? [unread] : []);
+  return advanceOneTick(
+    { ...position, plan: { ...plan, deliverySchedule } },
+    faults.has(`pause.${message.to}`) ? [unread] : [],
+  );
 }
 
 function createFault(move: Move, at: Microseconds): Fault {

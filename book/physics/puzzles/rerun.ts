@@ -28,7 +28,7 @@ export function rerun(position: Position, until: Microseconds): Rerun {
     const original = cast.foldsResends ? earlier.findLast((other) => other.label === label) : undefined;
     if (original !== undefined) {
       if (held.includes(original) || stopped.includes(original) || isBlocked(faults, original)) return [];
-      if (plan.fates!.get(original.key)!.length > 0) return [hop];
+      if (plan.deliverySchedule!.get(original.key)!.length > 0) return [hop];
     }
     stopped.push({ key, id: `${prefix}${earlier.length + 1}`, from, to, label, sentAt });
     return [];

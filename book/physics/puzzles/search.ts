@@ -27,7 +27,7 @@ function tallyGames(start: Position, depth: number): Tally {
       // The engine already treats held messages as lost. If nothing is sent during one drop, every drop is the same run.
       const isLastDrop = isLastMove && move.startsWith("drop.");
       const next = (isLastDrop ? quietDrop : undefined) ?? play(position, move);
-      if (isLastDrop && next.plan.fates!.size === position.plan.fates!.size) quietDrop = next;
+      if (isLastDrop && next.plan.deliverySchedule!.size === position.plan.deliverySchedule!.size) quietDrop = next;
       tally.games += 1;
       if (next.verdict === "unknown") tally.undecided += 1;
       if (isWon(next)) tally.wins.push([...position.moves, move].join(" "));

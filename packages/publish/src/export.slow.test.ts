@@ -245,7 +245,7 @@ describe("an unverified claim", () => {
       id,
       action: "add",
       why: "",
-      place: { path: "", line: 1 },
+      location: { path: "", line: 1 },
       state: "fits",
     } as const;
     const stale = {

@@ -77,7 +77,7 @@ export function overlayClaims(
       target: "claim",
       action: "parameters",
       why: entry.why,
-      place: location,
+      location,
       entry: ["claims", index],
     } as const;
     const conflict = base.text(entry.pin) === undefined ? undefined : findBaseConflict(claims, entry, plan, index);
@@ -106,10 +106,10 @@ export function overlayClaims(
   const retired = new Map<string, readonly string[]>();
   for (const [index, entry] of (plan.ownClaims ?? []).entries()) {
     const { id } = entry;
-    const place = plan.locationOf("ownClaims", index, "id");
+    const location = plan.locationOf("ownClaims", index, "id");
     if (plan.ownClaims!.slice(0, index).some((other) => other.id === id))
-      throw new ContentError(place, `The claim "${id}" already exists.`, "Choose another ID.");
-    const fields = { edition: plan.title, target: "claim", id, action: "add", why: "", place } as const;
+      throw new ContentError(location, `The claim "${id}" already exists.`, "Choose another ID.");
+    const fields = { edition: plan.title, target: "claim", id, action: "add", why: "", location } as const;
     const conflict = findContentError(() => buildCustomClaim(plan, index, claims));
     // Evidence shows that the entry once ran. Without it, the problem is a typo.
     if (conflict !== undefined && dir.has(`evidence/${id}.json`)) {
@@ -122,9 +122,9 @@ export function overlayClaims(
     }
     const added = buildCustomClaim(plan, index, claims);
     const existing = claims.get(id);
-    const location = plan.locationOf("ownClaims", index, "sources");
+    const sourcesLocation = plan.locationOf("ownClaims", index, "sources");
     warnings.push(
-      ...added.sources.flatMap((key) => findContentError(() => lookUpSource(sources, key, location)) ?? []),
+      ...added.sources.flatMap((key) => findContentError(() => lookUpSource(sources, key, sourcesLocation)) ?? []),
     );
     merged.set(id, { ...added, sources: added.sources.filter((key) => sources.has(key)) });
     overrides.push({ ...fields, ...getAdditionState(existing && pinClaim(existing)), ours: pinClaim(added).text });

@@ -220,8 +220,8 @@ export function forwardLeadIns({ frontMatter, nodes }: ChapterDraft, patches: re
 
 /** Returns a notice if a patch covers less or more than it did before its answer was merged. */
 export function describeMerge({ override, merge, answer, chapter }: Patch, { merges = [] }: Vocabulary): string[] {
-  const { place, action, state, keepsOriginal, movedTo, file } = override;
-  const prefix = `${place.path}:${place.line}:`;
+  const { location, action, state, keepsOriginal, movedTo, file } = override;
+  const prefix = `${location.path}:${location.line}:`;
   if (keepsOriginal === true && merge !== undefined && action !== "add") {
     const fix = file === undefined ? `use "${action}: ${movedTo}"` : `rename the file to ${merge.into.fragment}.md`;
     const effect = `so this ${action}s none of the handbook's text. To ${action} that whole page, ${fix}.`;

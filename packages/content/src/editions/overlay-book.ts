@@ -174,13 +174,13 @@ function overlayPage(
   const part =
     findPartByPage(parts, id) ?? findPartByPage(parts, entry.after) ?? choosePart(parts, id, location, reader.warnings);
   const page = part.pages.find(({ draft }) => draft.id === id);
-  const fields: Pick<Override, "edition" | "target" | "id" | "action" | "why" | "place" | "entry"> = {
+  const fields: Pick<Override, "edition" | "target" | "id" | "action" | "why" | "location" | "entry"> = {
     edition: plan.title,
     target: "page",
     id,
     action,
     why: entry.why,
-    place: location,
+    location,
     entry: ["pages", index],
   };
   const readPage = (override: Override): DraftPage => {
@@ -223,7 +223,7 @@ function overlayPage(
 function choosePart(
   parts: readonly PartDraft[],
   page: string,
-  location: Override["place"],
+  location: Override["location"],
   warnings: ContentError[],
 ): PartDraft {
   const [id = ""] = page.split("/");
@@ -258,7 +258,7 @@ function insertPage(
   part: PartDraft,
   page: DraftPage,
   after: string | undefined,
-  location: Override["place"],
+  location: Override["location"],
   warnings: ContentError[],
 ): readonly DraftPage[] {
   if (after === undefined) return [...part.pages, page];

@@ -70,7 +70,7 @@ function collectOverrides<Entry>(
     const ours = pinOf(entry).text;
     const existing = baseEntries.get(key);
     const baseState = getAdditionState(existing === undefined ? undefined : pinOf(existing));
-    return [{ edition: plan.title, target, id: key, action: "add", why: "", place: location, ...baseState, ours }];
+    return [{ edition: plan.title, target, id: key, action: "add", why: "", location, ...baseState, ours }];
   });
   const replaced = (plan[list] ?? []).map(({ replace: key, pin, why }, index): Override => {
     const location = plan.locationOf(list, index);
@@ -91,7 +91,7 @@ function collectOverrides<Entry>(
       id: key,
       action: "replace",
       why,
-      place: location,
+      location,
       entry: [list, index],
       ...base.checkPin(pin, current, location),
       now: current,

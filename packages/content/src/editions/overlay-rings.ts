@@ -82,7 +82,7 @@ function buildOverrides(
       id: entry.practice,
       action: "replace",
       why: entry.why,
-      place: location,
+      location,
       state: entry.from === base ? "fits" : "base changed",
       baseThen: entry.from,
       now: { hash: base, text: base },

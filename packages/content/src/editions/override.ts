@@ -13,7 +13,7 @@ export interface Override {
   /** The edition's reason, in a sentence or two. */
   readonly why: string;
   /** Where the override is declared. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** The entry's list and index in `edition.yaml`. Absent for overrides declared in other files. */
   readonly entry?: readonly [list: string, index: number];
   /** The path in the edition, if the override is a file in `answers/`. */

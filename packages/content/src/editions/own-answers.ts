@@ -148,7 +148,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
     id: replaced.id,
     action: "replace",
     why: "",
-    place: { path, line: 1 },
+    location: { path, line: 1 },
     file,
     state: getPinState(pin, current?.hash),
     pin,

@@ -34,7 +34,8 @@ export function pinEdition(
   const dir = openEditionDir(path);
   const document = parseDocument(dir.read("edition.yaml"));
   const overrides = book.overrides.filter(
-    ({ place, entry, file }) => place.path === dir.resolvePath(file ?? "edition.yaml") && (entry ?? file) !== undefined,
+    ({ location, entry, file }) =>
+      location.path === dir.resolvePath(file ?? "edition.yaml") && (entry ?? file) !== undefined,
   );
   for (const id of only ?? []) {
     if (overrides.some((override) => override.id === id)) continue;

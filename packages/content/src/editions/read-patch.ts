@@ -205,7 +205,7 @@ export function readPatches(
     id,
     action: action === "replace" || action === "hide" ? action : "add",
     why: entry.why,
-    place: location,
+    location,
     entry: ["blocks", index],
     ...(isMissing && entry.pin === undefined ? { state: "base gone" } : base.checkPin(entry.pin, current, location)),
     now: current,

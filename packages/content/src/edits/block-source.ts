@@ -33,7 +33,7 @@ type Origin = Pick<BlockSource, "edition" | "file" | "entry">;
 
 function findOrigin(block: Block, chapter: Chapter): Origin {
   const { override, file } = block;
-  const [dir, ...rest] = (override?.place.path ?? file ?? chapter.path).split("/");
+  const [dir, ...rest] = (override?.location.path ?? file ?? chapter.path).split("/");
   return {
     edition: isHandbookText(block, chapter) ? undefined : dir,
     file: rest.join("/"),

@@ -33,7 +33,9 @@ const createContext = (changes: Partial<CriteriaContext> = {}): CriteriaContext 
 });
 
 const listProblems = (changes: Partial<CriteriaContext>, target: Chapter = chapter): readonly string[] =>
-  shortfallsOf(target, createContext(changes)).map(({ place, problem }) => `${place.path}:${place.line}: ${problem}`);
+  shortfallsOf(target, createContext(changes)).map(
+    ({ location, problem }) => `${location.path}:${location.line}: ${problem}`,
+  );
 
 describe("ready for production", () => {
   it("is met by the fixture", () => {

@@ -28,7 +28,7 @@ export interface CriteriaContext {
 /** An unmet criterion, with its location and fix. */
 export interface UnmetCriterion {
   readonly criterion: CriterionId;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** The problem, as a complete sentence. */
   readonly problem: string;
   readonly hint: string;
@@ -54,19 +54,19 @@ function findReviewProblems(chapter: Chapter, { today }: CriteriaContext): reado
     const overdue = overdueDays === 0 ? "" : ` The first review was due by ${due}.`;
     const hint =
       "A person must read the chapter and sign a review, either on the page or with review: in a ledger entry.";
-    return [{ place: { path, line: 1 }, problem: `No person has reviewed the chapter yet.${overdue}`, hint }];
+    return [{ location: { path, line: 1 }, problem: `No person has reviewed the chapter yet.${overdue}`, hint }];
   }
-  const { day, by, place: location } = review;
+  const { day, by, location } = review;
   if (day > today) {
     const problem = `The review is dated ${day}, but today is ${today}.`;
-    return [{ place: location, problem, hint: "Enter the date the chapter was reviewed." }];
+    return [{ location, problem, hint: "Enter the date the chapter was reviewed." }];
   }
   const due = addDays(day, chapter.reviewEveryDays);
   if (due >= today) return [];
   const problem = `The review by ${by} expired on ${due}, ${formatDays(countDaysBetween(due, today))} ago.`;
   return [
     {
-      place: location,
+      location,
       problem,
       hint: "Review the chapter again, or move it to another ring with an entry in the ledger.",
     },
@@ -78,9 +78,10 @@ const findUnproved = (chapter: Chapter, { proofs, refuted }: CriteriaContext): r
     .filter((claim) => !proofs.has(claim))
     .map((claim) => {
       const counterEvidence = refuted.get(claim);
-      if (counterEvidence !== undefined) return { place: locateClaim(chapter, claim), ...refutation(counterEvidence) };
+      if (counterEvidence !== undefined)
+        return { location: locateClaim(chapter, claim), ...refutation(counterEvidence) };
       return {
-        place: locateClaim(chapter, claim),
+        location: locateClaim(chapter, claim),
         problem: `The claim "${claim}" isn't verified with the current engine.`,
         hint: `Run: npx --no-install fieldbook verify ${claim} --write`,
       };
@@ -89,11 +90,11 @@ const findUnproved = (chapter: Chapter, { proofs, refuted }: CriteriaContext): r
 function findRetired({ path, retiredClaimCount = 0 }: Chapter): readonly Problem[] {
   if (retiredClaimCount === 0) return [];
   const problem = `${retiredClaimCount} of the chapter's claims can no longer run.`;
-  return [{ place: { path, line: 1 }, problem, hint: "To see why, run fieldbook edition check on the edition." }];
+  return [{ location: { path, line: 1 }, problem, hint: "To see why, run fieldbook edition check on the edition." }];
 }
 
 /** Describes how evidence contradicts its claim. */
-export function refutation({ claim, sides }: Evidence): Omit<Problem, "place"> {
+export function refutation({ claim, sides }: Evidence): Omit<Problem, "location"> {
   const failedSide = sides.claim.met ? sides.control : sides.claim;
   const subject = sides.claim.met
     ? `The control for the claim "${claim}" doesn't fail as expected`
@@ -113,7 +114,7 @@ const findIncorrectNumbers = (chapter: Chapter, { claims, proofs }: CriteriaCont
     const problem = numberProblem({ ...number, path, line }, claim, proof);
     if (problem === undefined) return [];
     const hint = "Use the number from the evidence, and update the sentence.";
-    return [{ place: { path, line }, problem: `Incorrect number: ${problem}.`, hint }];
+    return [{ location: { path, line }, problem: `Incorrect number: ${problem}.`, hint }];
   });
 
 function findMissingControl(chapter: Chapter, { proofs }: CriteriaContext): readonly Problem[] {
@@ -121,7 +122,7 @@ function findMissingControl(chapter: Chapter, { proofs }: CriteriaContext): read
   const hint = `Add one with ::claim{id="…"} and verify it: npx --no-install fieldbook verify --changed --write`;
   return [
     {
-      place: toLocation(chapter, 1),
+      location: toLocation(chapter, 1),
       problem: "None of the chapter's claims has a control that fails as expected.",
       hint,
     },
@@ -134,7 +135,7 @@ const findTooFewSources =
     const { length } = chapter.sources;
     if (length >= min) return [];
     const problem = `The chapter cites ${length} ${length === 1 ? "source" : "sources"}, but needs at least ${min}.`;
-    return [{ place: toLocation(chapter, 1), problem, hint: `Cite your sources: :cite[…]{key="…"}` }];
+    return [{ location: toLocation(chapter, 1), problem, hint: `Cite your sources: :cite[…]{key="…"}` }];
   };
 
 const findStaleSources = (
@@ -145,7 +146,7 @@ const findStaleSources = (
     const problem = findSourceProblem(source, today);
     if (problem === undefined) return [];
     const hint = "Open it, check that it supports the citation, and set `checked`.";
-    return [{ place: locateSource(source.key), problem, hint }];
+    return [{ location: locateSource(source.key), problem, hint }];
   });
 
 function findSourceProblem({ key, checked, canChange }: Source, today: string): string | undefined {
@@ -162,7 +163,7 @@ const findMissingBox =
       ? []
       : [
           {
-            place: toLocation(chapter, 1),
+            location: toLocation(chapter, 1),
             problem: `The chapter has no ${lens} box.`,
             hint: `Add :::lens{for=${lens}} … :::`,
           },
@@ -171,14 +172,14 @@ const findMissingBox =
 function findMissingLimits(chapter: Chapter): readonly Problem[] {
   if (chapter.blocks.some((block) => block.kind === "heading" && block.id === slugify(limitsHeading))) return [];
   const hint = `Add a section "## ${limitsHeading}".`;
-  return [{ place: toLocation(chapter, 1), problem: "The chapter has no Limits section.", hint }];
+  return [{ location: toLocation(chapter, 1), problem: "The chapter has no Limits section.", hint }];
 }
 
 const findDisputed = (chapter: Chapter, { disputed }: CriteriaContext): readonly Problem[] =>
   chapter.claims
     .filter((claim) => disputed.has(claim))
     .map((claim) => ({
-      place: locateClaim(chapter, claim),
+      location: locateClaim(chapter, claim),
       problem: `The claim "${claim}" is disputed by an open counterexample.`,
       hint: "Fix the claim, or resolve the thread with a reason.",
     }));

@@ -14,7 +14,7 @@ const late: Chapter = {
   title:
     "Reads, writes; and a title that is so long that its line has to be folded – größer als fünfundsiebzig Oktette",
   owner: "Ann <ann>",
-  review: { day: "2026-06-27", by: "Ann <ann>", place: { path: "", line: 1 } },
+  review: { day: "2026-06-27", by: "Ann <ann>", location: { path: "", line: 1 } },
 };
 const items = dueItems({ parts: [{ chapters: [series, late] }] });
 

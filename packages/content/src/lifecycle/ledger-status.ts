@@ -18,7 +18,7 @@ const toReview = ({ date, who, review, path, line }: LedgerEntry): NonNullable<F
   day: date,
   by: who,
   checked: review,
-  place: { path, line },
+  location: { path, line },
 });
 
 /**

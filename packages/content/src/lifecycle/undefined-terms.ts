@@ -9,7 +9,7 @@ import type { Term } from "../assemble/glossary.ts";
 /** A glossary term that's used before its first link to the glossary. */
 export interface UndefinedTerm {
   readonly chapter: Chapter;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   readonly term: Term;
 }
 
@@ -55,7 +55,7 @@ export function undefinedTerms({ parts, glossary }: Pick<Book, "parts" | "glossa
       const prose = extractProse(nodes);
       for (const { term, pattern } of patterns) {
         if (defined.has(term.key) || definedHere.has(term.key) || !pattern.test(prose)) continue;
-        results.push({ chapter, place: { path: block.file ?? chapter.path, line: block.line }, term });
+        results.push({ chapter, location: { path: block.file ?? chapter.path, line: block.line }, term });
         defined.add(term.key);
       }
       for (const key of definedHere) defined.add(key);

@@ -27,7 +27,7 @@ export function checkBoxes(
   const boxes = blocks.filter((block) => block.kind === "lens");
   const isHidden = (claim: string): boolean => overrides.some(({ now }) => now?.id === claim);
   for (const box of boxes) {
-    const location = { path: box.override?.place.path ?? path, line: box.line };
+    const location = { path: box.override?.location.path ?? path, line: box.line };
     if (boxes.find((other) => nameBox(other) === nameBox(box)) !== box) {
       throw new ContentError(location, `The chapter has more than one ${nameBox(box)}.`, "Combine them.");
     }

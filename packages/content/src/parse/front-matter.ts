@@ -64,7 +64,7 @@ export interface Review {
   /** The scope of the review, in the reviewer's words. Absent if only the date was recorded. */
   readonly checked?: string;
   /** Where the review is recorded. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** Set if it's in an edition's ledger, and not the handbook's. */
   readonly isFromEdition?: true;
 }
@@ -206,7 +206,7 @@ function parseOwnerReview(
   location: SourceLocation,
 ): Pick<FrontMatter, "review"> {
   if (day === undefined) return {};
-  if (by !== undefined) return { review: { day, by, place: location } };
+  if (by !== undefined) return { review: { day, by, location } };
   const hint = "Add owner: with the reviewer's name, or remove `reviewed`.";
   throw new ContentError(location, "The front matter says when the chapter was reviewed, but not by whom.", hint);
 }

@@ -15,7 +15,7 @@ const bars = (counts: string, remedy: TwoBars["remedy"] = "control"): TwoBars =>
   shows: "Customers",
   counts: parseFormula(counts),
   remedy,
-  place: { path: "book/a.md", line: 7 },
+  location: { path: "book/a.md", line: 7 },
 });
 
 it.each([

@@ -24,7 +24,7 @@ export interface TwoBars {
   /** Bar labels for people who haven't read the chapter. Defaults to the labels on the claim's switch. */
   readonly names?: readonly string[];
   /** The formula's location. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
 }
 
 const schema = v.strictObject({
@@ -46,7 +46,7 @@ export function readTwoBars(code: Code, { path, line }: SourceLocation): TwoBars
   const { counts, ...data } = readYaml(code.value, schema, { path, firstLine });
   const location = { path, line: firstLine + findLines(code.value).of(["counts"]) - 1 };
   const outOf = data.outOf ?? parseTotal(data.shows);
-  return { ...data, outOf, counts: readFormula(counts, location, "100 - answered"), place: location };
+  return { ...data, outOf, counts: readFormula(counts, location, "100 - answered"), location };
 }
 
 /** Extracts the total from a label such as "Customers charged twice, out of 10,000". */
@@ -61,7 +61,7 @@ function parseTotal(shows: string): number | undefined {
  * @throws ContentError if the formula uses a number that isn't in the evidence, or its result is negative
  */
 export function computeBarLengths(
-  { counts, remedy: fixedSide, place: location }: TwoBars,
+  { counts, remedy: fixedSide, location }: TwoBars,
   { sides }: Pick<Evidence, "sides">,
 ): readonly [withoutFix: number, withFix: number] {
   const count = (side: keyof Evidence["sides"]): number => {

@@ -36,7 +36,7 @@ export type { Plan, ConfigOverrides, SystemSettings } from "./plans/plan.ts";
 export { runSystem, searchSeeds } from "./system/run-system.ts";
 export type { SearchResult } from "./system/run-system.ts";
 export { DeterminismError, guarded } from "./determinism/guard.ts";
-export { readFateKey } from "./network/delivery-schedule.ts";
+export { readDeliveryKey } from "./network/delivery-schedule.ts";
 export type { CopyLatencies, DeliverySchedule, RoutedMessage, Router } from "./network/delivery-schedule.ts";
 export { simulate } from "./simulation/simulate.ts";
 export { SimulationError } from "./simulation/simulation-error.ts";

@@ -120,7 +120,7 @@ export { outages, scenario } from "./systems/scenario.ts";
 export type { ScenarioDefinition } from "./systems/scenario.ts";
 export type { Setup } from "./systems/setup.ts";
 export { systemExperiment } from "./systems/system-experiment.ts";
-export { systemPicture } from "./systems/system-diagram.ts";
+export { visualizeSystem } from "./systems/system-diagram.ts";
 // For defining a system next to its chapter.
 export { defineNode, defineSystem } from "@fieldbook/engine";
 export type { Body, Context, Message } from "@fieldbook/engine";

@@ -17,14 +17,16 @@ describe.each([1, 2, 3])("the engine's hooks, on Raft with seed %i", (seed) => {
       return message.to === "n2" ? [] : [777];
     };
     const { run } = raftSystem.run(plan, seed, { route, causes: true });
-    const deliveries = run.handled.filter(({ fate }) => fate >= 0);
+    const deliveries = run.handled.filter(({ deliveryKey }) => deliveryKey >= 0);
     expect(deliveries.length).toBeGreaterThan(10);
-    for (const { fate, time, endpoint, body } of deliveries) {
-      expect(routed.get(fate)).toMatchObject({ sentAt: time - 777, to: run.endpoints[endpoint], body });
+    for (const { deliveryKey, time, endpoint, body } of deliveries) {
+      expect(routed.get(deliveryKey)).toMatchObject({ sentAt: time - 777, to: run.endpoints[endpoint], body });
       expect(run.endpoints[endpoint]).not.toBe("n2");
     }
     // The plan's schedule takes precedence over the router.
-    expect(raftSystem.run({ ...plan, fates: run.fates }, seed, { route: () => [] }).run.traceHash).toBe(run.traceHash);
+    expect(
+      raftSystem.run({ ...plan, deliverySchedule: run.deliverySchedule }, seed, { route: () => [] }).run.traceHash,
+    ).toBe(run.traceHash);
   });
 
   it("give an observer each event that a node handles", () => {

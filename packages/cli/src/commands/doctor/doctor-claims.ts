@@ -21,7 +21,7 @@ export function findUnusedClaims(
         return [
           {
             criterion: "text",
-            place: { path: `book/${file}`, line },
+            location: { path: `book/${file}`, line },
             problem: `No chapter shows the claim "${id}".`,
             hint: `Show it in ${chapter.path} with ::claim{id="${id}"}, or remove it.`,
             chapter: chapter.id,

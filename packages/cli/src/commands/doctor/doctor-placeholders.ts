@@ -21,7 +21,7 @@ export function checkPlaceholders(
     if (file === undefined) return [];
     const createFinding = (path: string, line: number, problem: string, hint: string): ChapterProblem => ({
       criterion: "text",
-      place: { path, line },
+      location: { path, line },
       problem,
       hint,
       chapter: chapter.id,

@@ -26,6 +26,7 @@ import { loadClaims } from "../../load-claims.ts";
 import { readTextFile } from "../../files.ts";
 import { editionDefault, findEditionDir } from "../../find-edition.ts";
 import type { Environment, ExitStatus } from "../../command-line.ts";
+import { withPlaceKey } from "../../json-keys.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { readDisputes } from "./doctor-disputes.ts";
@@ -94,7 +95,8 @@ export function addDoctor(
       if (findings.some(({ fails }) => fails)) exitStatus.code = 1;
       if (options.json === true) {
         const checkedDisputes = options.disputes !== undefined;
-        terminal.out(`${JSON.stringify({ today, disputesAsked: checkedDisputes, findings }, null, 2)}\n`);
+        const report = { today, disputesAsked: checkedDisputes, findings: findings.map(withPlaceKey) };
+        terminal.out(`${JSON.stringify(report, null, 2)}\n`);
       } else
         terminal.out(
           formatReport(chapters, findings, { today, targetRing, checkedDisputes: options.disputes !== undefined }),
@@ -166,7 +168,7 @@ const checkLedger = ({ ledger, parts }: Book, today: string): readonly ChapterPr
     .filter(({ date }) => date > today)
     .map(({ date, path, line, practice }) => ({
       criterion: "ledger",
-      place: { path, line },
+      location: { path, line },
       problem: `The decision about "${practice}" is dated ${date}, but today is ${today}.`,
       hint: "Enter the date the decision was made.",
       chapter: practice,
@@ -177,9 +179,9 @@ const checkLedger = ({ ledger, parts }: Book, today: string): readonly ChapterPr
 
 /** Finds terms used before they're defined. These don't affect correctness, so they never fail a ring. */
 const checkTerms = (book: Book): readonly ChapterProblem[] =>
-  undefinedTerms(book).map(({ chapter, place: location, term }) => ({
+  undefinedTerms(book).map(({ chapter, location, term }) => ({
     criterion: "terms",
-    place: location,
+    location,
     problem: `"${term.term}" is used here before it's explained.`,
     hint: `Link its first use to the glossary: :term[${term.term}]{key="${term.key}"}`,
     chapter: chapter.id,
@@ -195,7 +197,7 @@ function checkGlossary({ parts, glossary }: Book): readonly ChapterProblem[] {
     .filter(({ key }) => !used.has(key))
     .map(({ key, term }) => ({
       criterion: "terms",
-      place: { path: "book/glossary.yaml", line: lines.findIndex((line) => line.startsWith(`${key}:`)) + 1 },
+      location: { path: "book/glossary.yaml", line: lines.findIndex((line) => line.startsWith(`${key}:`)) + 1 },
       problem: `No chapter links to the term "${term}".`,
       hint: `Use it, :term[${term}]{key="${key}"}, or remove it.`,
       chapter: "",
@@ -295,7 +297,7 @@ function formatReport(
   { today, targetRing, checkedDisputes }: ReportOptions,
 ): string {
   const lines = findings.map(
-    ({ fails, place: location, ring, problem, hint }) =>
+    ({ fails, location, ring, problem, hint }) =>
       `${fails ? "✕" : "–"} ${location.path}:${location.line}: ${problem} (${ring})\n    ${hint}\n`,
   );
   const disputes = checkedDisputes

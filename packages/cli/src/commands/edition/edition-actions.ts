@@ -13,6 +13,7 @@ import {
 } from "@fieldbook/site/static";
 import { loadClaims } from "../../load-claims.ts";
 import type { ExitStatus } from "../../command-line.ts";
+import { withPlaceKey } from "../../json-keys.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { storeEvidence, proveAll } from "../verify.ts";
@@ -31,7 +32,11 @@ export async function printStatus(
 ): Promise<void> {
   const book = readEditionBook(dir, await loadClaims());
   if (book.overrides.some((override) => isOutdated(override))) exitStatus.code = 1;
-  terminal.out(options.json === true ? `${JSON.stringify(book.overrides, null, 2)}\n` : describeStatus(book, dir));
+  terminal.out(
+    options.json === true
+      ? `${JSON.stringify(book.overrides.map(withPlaceKey), null, 2)}\n`
+      : describeStatus(book, dir),
+  );
 }
 
 export async function check(
@@ -79,7 +84,7 @@ const indent = (text: string): string => text.replaceAll(/^/gm, "      ");
 const stateMarks = { fits: "✓", "not tracked": "?", "base changed": "✕", "base gone": "✕" } as const;
 
 function describeOverride(override: Override): string {
-  const { target, id, action, place: location, file, state, movedTo, baseThen, now, ours } = override;
+  const { target, id, action, location, file, state, movedTo, baseThen, now, ours } = override;
   const heading = `${stateMarks[state]} ${target} ${id}: ${action === "parameters" ? "custom numbers" : action}`;
   if (state === "fits") return `${heading}\n`;
   if (state === "not tracked")
@@ -123,7 +128,7 @@ export async function verify(editionDir: string, options: VerifyOptions, termina
   );
   if (retired !== undefined) {
     const hint = `Fix or remove it. To see why, run: fieldbook edition check ${editionDir}`;
-    throw new ContentError(retired.place, `The claim "${retired.id}" can no longer run.`, hint);
+    throw new ContentError(retired.location, `The claim "${retired.id}" can no longer run.`, hint);
   }
   const dir = getEditionEvidenceDir(book.edition.dir);
   const claims = listOverriddenClaims(book).map(({ claim }) => claim);

@@ -46,7 +46,7 @@ export function findMatches(
     const heading = parsed && findMovedHeading(parsed);
     return findQuotes(block.text, quote).flatMap((span): readonly Match[] => {
       const isInHeading = parsed?.override !== undefined && heading !== undefined && span.end <= heading.length;
-      const source = isInHeading ? toFileSource(parsed.override.place.path) : sources.get(block.id);
+      const source = isInHeading ? toFileSource(parsed.override.location.path) : sources.get(block.id);
       if (source === undefined) return [];
       const location = { path: `${source.edition ?? "book"}/${source.file}`, line: source.line };
       return [{ chapter: page.id, block, quote: span, source, ...location, ...(isInHeading && { heading }) }];

@@ -47,7 +47,7 @@ function findAnswerFile({ body }: AnswerPage, { edition }: EditionBook): string 
   const override = body[0]?.override;
   if (override?.file === undefined || body.some((block) => block.override !== override)) return undefined;
   // The path starts with the name of its edition, which may be a base edition in a sibling directory.
-  return join(dirname(edition.dir), override.place.path);
+  return join(dirname(edition.dir), override.location.path);
 }
 
 const getStockRunbook = ({ runbook }: IncidentRunbook): RunbookSource => ({

@@ -2,7 +2,7 @@ import { TraceKind } from "@fieldbook/engine";
 import type { Run } from "@fieldbook/engine";
 import type { Recording, Report } from "@fieldbook/host";
 import { withNodeNames, createNodeRenamer } from "@fieldbook/host";
-import { systemPicture } from "@fieldbook/lab";
+import { visualizeSystem } from "@fieldbook/lab";
 import { drawVisualization, escapeHtml, readFigureStyles } from "@fieldbook/site/figures";
 
 /** The maximum number of events that a diagram can show legibly. Longer runs are cropped. */
@@ -36,7 +36,7 @@ export function renderHtmlReport(recording: Recording, verdict: Report["verdict"
   // For a scripted plan, the diagram only shows the clients that take part.
   const plan = { ...result.plan, script: result.plan.script ?? [] };
   const operations = result.operations.filter((index) => index < run.history.length);
-  const diagram = systemPicture(system, { ...result, plan, run, operations, message: rename(result.message) });
+  const diagram = visualizeSystem(system, { ...result, plan, run, operations, message: rename(result.message) });
   const logs = recording.logs.map(({ name, text: log }, index, all) => {
     const starts = all.slice(0, index).filter((other) => other.name === name).length;
     const label = `Log of ${rename(name)}${starts === 0 ? "" : ` after restart ${starts}`}`;

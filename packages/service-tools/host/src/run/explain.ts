@@ -128,7 +128,9 @@ function buildTimeline(
   const { result, config } = recording;
   // `tellStory` reruns the plan and its variants. Variants that change no message reuse the recorded failure.
   const system = asSystem(recording, (plan, seed) =>
-    harness === undefined || plan.fates?.size === result.plan.fates?.size ? recording : harness.runPlan(plan, seed),
+    harness === undefined || plan.deliverySchedule?.size === result.plan.deliverySchedule?.size
+      ? recording
+      : harness.runPlan(plan, seed),
   );
   const keyTimes = collectViolationTimes(result);
   const end = keyTimes.size === 0 ? Infinity : Math.max(...keyTimes);

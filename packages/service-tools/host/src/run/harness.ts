@@ -40,7 +40,7 @@ export interface HarnessOptions {
  * Every run is recorded, because a nondeterministic program may never fail the same way again. There's no limit on
  * events, since time and output are already limited. `markStateChanges` replaces the engine's slow state comparison.
  */
-const runOptions = { record: true, causes: true, fates: true, changesUntil: -1, maxEvents: 1e9 } as const;
+const runOptions = { record: true, causes: true, deliverySchedule: true, changesUntil: -1, maxEvents: 1e9 } as const;
 
 /** Even with zero latency, messages take about as long as on a LAN, so that requests overlap. */
 const lanLatency = { min: 100, max: 1_000 } as const;

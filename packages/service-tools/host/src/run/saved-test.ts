@@ -99,10 +99,11 @@ export function parseSavedTest(text: string, path: string): SavedTest | undefine
 }
 
 /** Converts a file in the first format. */
-function upgrade(saved: { readonly format: string; readonly request: object }): SavedTest {
+function upgrade(saved: { readonly format: string; readonly request: object; readonly run: SavedRun }): SavedTest {
   if (saved.format !== firstFormat) return saved as SavedTest;
   const request = renameFields(saved.request, { lasts: "duration" });
-  return { ...renameFields(saved, { says: "message" }), format, request } as unknown as SavedTest;
+  const run = { ...saved.run, handled: saved.run.handled.map((event) => renameFields(event, { fate: "deliveryKey" })) };
+  return { ...renameFields(saved, { says: "message" }), format, request, run } as unknown as SavedTest;
 }
 
 /** Returns a saved test's recorded run, for exporting. */
@@ -111,7 +112,7 @@ export const toRun = ({ run }: SavedTest): Run => ({
   ended: "quiescent",
   underWay: [],
   marks: new Map(),
-  fates: new Map(),
+  deliverySchedule: new Map(),
   situations: new Set(),
   nodes: run.nodes.map((node) => ({ ...node, state: {} })),
 });

@@ -39,7 +39,7 @@ export const toDeliveryKey = (from: number, to: number, k: number): number =>
   (from * maxEndpoints + to) * 0x8000_0000 + k;
 
 /** Decodes a key into endpoint names and a zero-based sequence number. */
-export function readFateKey(key: number): { readonly from: string; readonly to: string; readonly k: number } {
+export function readDeliveryKey(key: number): { readonly from: string; readonly to: string; readonly k: number } {
   const link = Math.floor(key / 0x8000_0000);
   const formatEndpoint = (code: number): string =>
     code < firstClientCode ? `n${code + 1}` : `c${code - firstClientCode + 1}`;

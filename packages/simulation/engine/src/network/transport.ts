@@ -72,7 +72,7 @@ export class Transport {
     random: KeyedRandom,
     input: {
       readonly network: NetworkModel;
-      readonly fates?: DeliverySchedule;
+      readonly deliverySchedule?: DeliverySchedule;
       readonly route?: Router;
       readonly schedule?: PrioritySchedule;
       readonly recovery?: { readonly from: Microseconds };
@@ -87,10 +87,10 @@ export class Transport {
     this.#indexes = new Map(endpoints.map((name, index) => [name, index]));
     this.#network = new Network(random, input.network, endpoints);
     this.#ordered = input.network.ordered;
-    this.#fixedSchedule = input.fates;
+    this.#fixedSchedule = input.deliverySchedule;
     this.#faultFreeFrom = input.recovery?.from ?? Infinity;
     this.#router = input.route;
-    this.#isScripted = input.fates !== undefined || input.route !== undefined;
+    this.#isScripted = input.deliverySchedule !== undefined || input.route !== undefined;
     this.#hasDeliverySchedule = this.#isScripted || host.recordsDeliveries;
     this.#isTracked = this.#hasDeliverySchedule || input.schedule !== undefined;
     this.#schedule = input.schedule;
@@ -98,7 +98,7 @@ export class Transport {
   }
 
   /** The delivery schedule, if it's recorded. It doesn't include losses from partitions or crashes. */
-  get fates(): DeliverySchedule {
+  get deliverySchedule(): DeliverySchedule {
     return this.#recordedSchedule;
   }
 

@@ -58,7 +58,7 @@ export interface Plan {
   readonly undisturbed?: true;
   /** Whether every client must eventually get a reply, because there's enough time to recover. */
   readonly answersAll?: true;
-  readonly fates?: DeliverySchedule;
+  readonly deliverySchedule?: DeliverySchedule;
   readonly script?: readonly ScriptedCall[];
   readonly schedule?: PrioritySchedule;
   /** When faults end. The core must then converge within the system's recovery time. */

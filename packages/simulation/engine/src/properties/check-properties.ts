@@ -42,8 +42,8 @@ export interface SystemRunOptions extends RunOptions {
   /** Collects measurements during the run. */
   readonly observe?: Observer;
   /**
-   * Decides the messages that `plan.fates` doesn't list, until faults end. To replay the run without it, record `fates`
-   * and put them in the plan.
+   * Decides the messages that `plan.deliverySchedule` doesn't list, until faults end. To replay the run without it,
+   * record the schedule and put it in the plan.
    */
   readonly route?: Router;
   /** The event limit. Default: 200,000. */

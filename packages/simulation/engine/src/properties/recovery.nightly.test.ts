@@ -177,5 +177,5 @@ it("doesn't drop messages while shrinking if the system doesn't tolerate message
   const { found } = searchSeeds(greeting, { mutant: "forgetful" }, 1, 100);
   const { plan } = shrink(greeting, found!).result;
   expect(plan.faults.map(({ kind }) => kind)).toEqual(["crash"]);
-  expect([...(plan.fates ?? [])].filter(([, arrivalTimes]) => arrivalTimes.length === 0)).toEqual([]);
+  expect([...(plan.deliverySchedule ?? [])].filter(([, arrivalTimes]) => arrivalTimes.length === 0)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { UserError } from "@fieldbook/kernel";
 import { renameFields } from "@fieldbook/kernel/internal";
 import type { System, SystemRun } from "../system/define-system.ts";
-import { encodeEndpoint, toDeliveryKey, readFateKey } from "../network/delivery-schedule.ts";
+import { encodeEndpoint, toDeliveryKey, readDeliveryKey } from "../network/delivery-schedule.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Plan } from "../plans/plan.ts";
 import type { RunOptions } from "../simulation/run.ts";
@@ -25,7 +25,7 @@ export interface Counterexample {
   readonly format: typeof format;
   readonly system: string;
   readonly seed: number;
-  readonly plan: Omit<Plan, "fates"> & { readonly messages?: readonly WrittenMessage[] };
+  readonly plan: Omit<Plan, "deliverySchedule"> & { readonly messages?: readonly WrittenMessage[] };
   /** The violated property and its details. */
   readonly property: string;
   readonly kind: string;
@@ -43,13 +43,13 @@ export class CounterexampleError extends UserError {
 
 /** @param code A digest of the sources that determine the run. */
 export function writeCounterexample(system: System, result: SystemRun, code: string): Counterexample {
-  const { fates, ...plan } = result.plan;
+  const { deliverySchedule, ...plan } = result.plan;
   const messages =
-    fates === undefined
+    deliverySchedule === undefined
       ? undefined
-      : [...fates]
+      : [...deliverySchedule]
           .filter(([, delays]) => !(delays.length === 1 && delays[0] === system.calmLatency))
-          .map(([key, arrives]) => ({ ...readFateKey(key), arrives }));
+          .map(([key, arrives]) => ({ ...readDeliveryKey(key), arrives }));
   return {
     format,
     system: system.id,
@@ -65,10 +65,10 @@ export function writeCounterexample(system: System, result: SystemRun, code: str
 
 /** Returns the saved run's plan. */
 export function planIn({ plan: { messages, ...rest } }: Counterexample): Plan {
-  const fates = messages?.map(
+  const deliverySchedule = messages?.map(
     ({ from, to, k, arrives }) => [toDeliveryKey(encodeEndpoint(from), encodeEndpoint(to), k), arrives] as const,
   );
-  return { ...rest, fates: fates && new Map(fates) };
+  return { ...rest, deliverySchedule: deliverySchedule && new Map(deliverySchedule) };
 }
 
 /** The result of a replay. */

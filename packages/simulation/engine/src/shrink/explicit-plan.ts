@@ -20,7 +20,7 @@ export function toExplicitPlan(result: SystemRun): Plan {
   return {
     ...rest,
     calm: true,
-    fates: run.fates,
+    deliverySchedule: run.deliverySchedule,
     script: aboutRecovery ? script.filter(({ at }) => at < plan.healedAt) : script,
     faults: plan.faults.filter((fault) => !isLinkFault(fault) && fault.at <= run.endedAt),
     recovers: aboutRecovery,

@@ -2,7 +2,7 @@ import type { ClockError } from "../nodes/clock.ts";
 import { trueClock } from "../nodes/clock.ts";
 import type { System, SystemRun } from "../system/define-system.ts";
 import type { CopyLatencies } from "../network/delivery-schedule.ts";
-import { readFateKey } from "../network/delivery-schedule.ts";
+import { readDeliveryKey } from "../network/delivery-schedule.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Plan } from "../plans/plan.ts";
 import { untilTheEnd } from "../plans/plan.ts";
@@ -37,7 +37,7 @@ export interface Necessity {
 
 /** Returns the keys of a plan's lost, duplicated, early, and late messages. */
 export const oddMessages = (system: System, plan: Plan): readonly (readonly [key: number, arrives: CopyLatencies])[] =>
-  [...(plan.fates ?? [])].filter(([, arrives]) => arrives.length !== 1 || arrives[0] !== system.calmLatency);
+  [...(plan.deliverySchedule ?? [])].filter(([, arrives]) => arrives.length !== 1 || arrives[0] !== system.calmLatency);
 
 /**
  * Tests whether each remaining fault, clock error, absent node, and unusual message in a counterexample is necessary.
@@ -85,9 +85,9 @@ export function necessityOf(
   );
   const messages = oddMessages(system, plan).flatMap(([key, arrives]) => {
     if (isOver()) return [];
-    const fates = new Map(plan.fates);
-    fates.delete(key);
-    return [testRemoval({ ...plan, fates }, { kind: "message", ...readFateKey(key), arrives })];
+    const deliverySchedule = new Map(plan.deliverySchedule);
+    deliverySchedule.delete(key);
+    return [testRemoval({ ...plan, deliverySchedule }, { kind: "message", ...readDeliveryKey(key), arrives })];
   });
   return [...faults, ...clocks, ...absences, ...messages];
 }

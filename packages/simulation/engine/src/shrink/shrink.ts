@@ -111,7 +111,7 @@ class Shrinker {
     this.#isOver = options.isOver ?? (() => false);
     this.#onProgress = options.onProgress ?? (() => {});
     const plan = isStepProperty(system, failing.property) ? stopAtFirstDeviation(failing.plan) : failing.plan;
-    this.#best = system.run(plan, failing.seed, { fates: true, causes: true });
+    this.#best = system.run(plan, failing.seed, { deliverySchedule: true, causes: true });
     this.#essential = eventsOf(this.#best);
     this.#correctSystemMustPass = isAboutRecovery(failing) && !this.#correctSystemFails(plan);
   }
@@ -173,7 +173,7 @@ class Shrinker {
   /** Replays the run, recording causes and the delivery schedule. */
   #withCauses(candidate: SystemRun): SystemRun {
     const changesUntil = findRelevanceCutoff(candidate);
-    const result = this.#system.run(candidate.plan, this.#seed, { fates: true, causes: true, changesUntil });
+    const result = this.#system.run(candidate.plan, this.#seed, { deliverySchedule: true, causes: true, changesUntil });
     const compared = result.run.handled.filter(({ time }) => time <= changesUntil).length;
     this.#replayedEvents += result.run.events + comparisonCost * compared;
     return result;
@@ -306,22 +306,22 @@ class Shrinker {
 
   /** Restores normal delivery for delayed, lost, and duplicated messages. */
   #restoreDeliveries(): void {
-    const { fates } = this.#plan;
-    if (fates === undefined) return;
+    const { deliverySchedule } = this.#plan;
+    if (deliverySchedule === undefined) return;
     const latency = this.#system.calmLatency;
     // Lost messages shorten the run, so leave them to the last pass.
-    const deviating = [...fates].filter(
+    const deviating = [...deliverySchedule].filter(
       ([, delays]) => delays.length > 0 && !(delays.length === 1 && delays[0] === latency),
     );
-    const dropped = [...fates].filter(([, delays]) => delays.length === 0);
+    const dropped = [...deliverySchedule].filter(([, delays]) => delays.length === 0);
     const retained = reduceList(deviating, (part) =>
-      this.#try({ ...this.#plan, fates: new Map([...part, ...dropped]) }),
+      this.#try({ ...this.#plan, deliverySchedule: new Map([...part, ...dropped]) }),
     );
     let lost = dropped.length;
     reduceList(dropped, (part) => {
       const arriving = lost - part.length;
       const accepted = this.#try(
-        { ...this.#plan, fates: new Map([...retained, ...part]) },
+        { ...this.#plan, deliverySchedule: new Map([...retained, ...part]) },
         this.#events + lossCost * arriving,
       );
       if (accepted) lost = part.length;
@@ -382,13 +382,13 @@ class Shrinker {
     const collectKeys = (): number[] => {
       const essential = this.#essentialEvents();
       const { handled } = this.#best.run;
-      const keys = essential.map((index) => handled[index]!.fate);
+      const keys = essential.map((index) => handled[index]!.deliveryKey);
       return [...new Set(keys.filter((key) => key >= 0))];
     };
     const without = (keys: readonly number[]): Plan => {
-      const fates = new Map<number, CopyLatencies>(this.#plan.fates);
-      for (const key of keys) fates.set(key, []);
-      return { ...this.#plan, fates };
+      const deliverySchedule = new Map<number, CopyLatencies>(this.#plan.deliverySchedule);
+      for (const key of keys) deliverySchedule.set(key, []);
+      return { ...this.#plan, deliverySchedule };
     };
     for (let size = Math.ceil(collectKeys().length / 2); size >= 1; size = Math.floor(size / 2)) {
       for (let end = collectKeys().length; end > 0; end -= size) {

@@ -1,7 +1,7 @@
 import { symbolicTargets } from "../faults/targets.ts";
 import type { Fault } from "../faults/fault.ts";
 import { listNodeNames } from "../faults/fault-problem.ts";
-import { readFateKey } from "../network/delivery-schedule.ts";
+import { readDeliveryKey } from "../network/delivery-schedule.ts";
 import type { Plan } from "../plans/plan.ts";
 import { nodeNames } from "../plans/plan.ts";
 
@@ -17,16 +17,16 @@ export function simplifyFault(fault: Fault): Fault | undefined {
 export function withNodes(plan: Plan, nodes: number): Plan {
   const names = new Set(nodeNames(nodes));
   const exists = (name: string): boolean => names.has(name) || name.startsWith("c") || symbolicTargets.includes(name);
-  const fates = new Map(
-    [...(plan.fates ?? [])].filter(([key]) => {
-      const { from, to } = readFateKey(key);
+  const deliverySchedule = new Map(
+    [...(plan.deliverySchedule ?? [])].filter(([key]) => {
+      const { from, to } = readDeliveryKey(key);
       return exists(from) && exists(to);
     }),
   );
   return {
     ...plan,
     nodes,
-    fates,
+    deliverySchedule,
     faults: plan.faults.flatMap((fault) => restrictFault(fault, exists)),
     clocks: plan.clocks.slice(0, nodes),
     core: plan.core.filter(exists),

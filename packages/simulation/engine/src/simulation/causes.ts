@@ -23,13 +23,13 @@ export class Causes {
     kind: HandledEvent["kind"],
     nameOrBody: string | Body,
     cause: number,
-    fate: number,
+    deliveryKey: number,
     copy: number,
     inner = false,
   ): void {
     this.current = this.handled.length;
     const [label, body] = typeof nameOrBody === "string" ? [nameOrBody, undefined] : [nameOrBody.type, nameOrBody];
-    this.handled.push({ endpoint, time, kind, label, body, cause, changed: false, inner, fate, copy });
+    this.handled.push({ endpoint, time, kind, label, body, cause, changed: false, inner, deliveryKey, copy });
   }
 
   log(text: string): void {

@@ -36,7 +36,7 @@ export interface HandledEvent {
   /** Whether the event changed the state of its endpoint. */
   readonly changed: boolean;
   /** The delivered message's key and copy number, or −1 for other events. */
-  readonly fate: number;
+  readonly deliveryKey: number;
   readonly copy: number;
   /** Any lines that the node logged during the event. */
   readonly logged?: readonly string[];

@@ -44,8 +44,8 @@ export interface RunInput<State extends object, Requests extends Body, Replies e
    * A scripted delivery schedule, which replaces random message decisions. Messages without an entry have the network's
    * latency and aren't lost. Messages sent after faults end (see `recovery`) are never late or lost.
    */
-  readonly fates?: DeliverySchedule;
-  /** Decides the messages that `fates` doesn't list. */
+  readonly deliverySchedule?: DeliverySchedule;
+  /** Decides the messages that `deliverySchedule` doesn't list. */
   readonly route?: Router;
   /** Orders deliveries by priority instead of latency. See `PrioritySchedule`. */
   readonly schedule?: PrioritySchedule;

@@ -81,7 +81,7 @@ export interface Run {
   readonly trace: readonly TraceEntry[];
   readonly states: readonly ViewedState[];
   /** The delivery schedule. Empty unless requested. */
-  readonly fates: DeliverySchedule;
+  readonly deliverySchedule: DeliverySchedule;
   /** Empty unless requested. */
   readonly handled: readonly HandledEvent[];
   /** Coverage hashes of each node's index and `view`. Empty unless requested. */
@@ -101,7 +101,7 @@ export interface RunOptions {
   /** Overrides the nodes' `view` and `describe` in the recording. */
   readonly look?: Formatters;
   /** Records the delivery schedule. */
-  readonly fates?: boolean;
+  readonly deliverySchedule?: boolean;
   /** Records each event's cause. */
   readonly causes?: boolean;
   /**

@@ -78,7 +78,7 @@ export class Simulation<State extends object, Requests extends Body, Replies ext
       recording: this.#recorder.recording,
       describe: options.look?.message ?? ((body) => this.#label(body)),
       causes: this.#causes,
-      recordsDeliveries: options.fates === true || options.causes === true,
+      recordsDeliveries: options.deliverySchedule === true || options.causes === true,
     });
     this.#nodes = new NodeRunner(
       input,
@@ -261,7 +261,7 @@ export class Simulation<State extends object, Requests extends Body, Replies ext
         return lines;
       },
       states: this.#recorder.states,
-      fates: this.#transport.fates,
+      deliverySchedule: this.#transport.deliverySchedule,
       handled: this.#causes?.handled ?? [],
       situations: this.#recorder.situations,
     };

@@ -283,7 +283,7 @@ function runPlan<State extends object, Requests extends Body, Replies extends Bo
       nodes: plan.nodes,
       absent: plan.absent,
       network: buildNetwork(definition, plan),
-      fates: plan.fates,
+      deliverySchedule: plan.deliverySchedule,
       route: options.route,
       schedule: plan.schedule,
       faults: plan.faults,

@@ -104,8 +104,8 @@ describe("priorities", () => {
     const latency = { calm: milliseconds(5), drawn: uniform(milliseconds(1), milliseconds(10)) };
     const bounded = defineSystem({ ...copiesDefinition, latency, survives: ["crash"] });
     for (let seed = 1; seed <= 20; seed += 1) {
-      const { fates } = runSystem(bounded, { schedule: "priorities", seed }, { fates: true }).run;
-      expect(Math.max(...[...fates.values()].flat())).toBeLessThanOrEqual(milliseconds(10));
+      const { deliverySchedule } = runSystem(bounded, { schedule: "priorities", seed }, { deliverySchedule: true }).run;
+      expect(Math.max(...[...deliverySchedule.values()].flat())).toBeLessThanOrEqual(milliseconds(10));
     }
   });
 

@@ -6,7 +6,7 @@ import type { ParameterSpecs, ValuesOf } from "../parameters.ts";
 import type { Visualization } from "../visualization.ts";
 import { Measurement, buildMetricSpecs } from "./system-metrics.ts";
 import { drawRunSeries } from "./run-series-chart.ts";
-import { systemPicture } from "./system-diagram.ts";
+import { visualizeSystem } from "./system-diagram.ts";
 import { readProtocolEvents } from "../scenes/record-protocol.ts";
 import type { ProtocolEvents } from "../scenes/record-protocol.ts";
 import type { Recorder } from "../scenes/recording.ts";
@@ -107,7 +107,7 @@ export function defineSystemExperiment<const Specs extends ParameterSpecs>(
       const { system: preparedSystem, result, measured: measurement } = runOnce(values, seed, judge);
       const { run } = result;
       return drawsMessages || fitsDiagram(run)
-        ? systemPicture(preparedSystem, runOnce(values, seed, judge, true).result)
+        ? visualizeSystem(preparedSystem, runOnce(values, seed, judge, true).result)
         : drawRunSeries(preparedSystem, result, measurement.leaderships, getSlotWidth(run));
     },
   });

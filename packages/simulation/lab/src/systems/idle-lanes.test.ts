@@ -2,7 +2,7 @@ import { findSystem } from "@fieldbook/systems";
 import { describe, expect, it } from "vitest";
 import { removeIdleLanes } from "./idle-lanes.ts";
 import { huntMutant, shrinkHunted } from "./mutant-search.ts";
-import { systemPicture } from "./system-diagram.ts";
+import { visualizeSystem } from "./system-diagram.ts";
 import { buildSpaceTimeDiagram } from "./space-time.ts";
 
 const system = findSystem("two-phase-commit");
@@ -47,6 +47,6 @@ describe("a shrunk run's diagram", () => {
 
   it("is used for the system's figure", () => {
     const recordedRun = system.run(shrunk.plan, shrunk.seed, { record: true });
-    expect(systemPicture(system, recordedRun).lanes).toEqual(removeIdleLanes(fullDiagram).lanes);
+    expect(visualizeSystem(system, recordedRun).lanes).toEqual(removeIdleLanes(fullDiagram).lanes);
   });
 });

@@ -1,12 +1,12 @@
 import { findSystem } from "@fieldbook/systems";
 import { describe, expect, it } from "vitest";
-import { systemPicture } from "./system-diagram.ts";
+import { visualizeSystem } from "./system-diagram.ts";
 
 /** The labels of all operations in a system's first run. */
 function collectNames(id: string): ReadonlySet<string> {
   const system = findSystem(id);
   const result = system.run(system.plan({}, 1), 1, { record: true });
-  return new Set(systemPicture(system, result).operations.map(({ label }) => label));
+  return new Set(visualizeSystem(system, result).operations.map(({ label }) => label));
 }
 
 describe("a figure's operation labels", () => {

@@ -10,7 +10,7 @@ import { drawFaultBars } from "./system-faults.ts";
  *
  * @param result A run with `{ record: true }`.
  */
-export function systemPicture(system: System, result: SystemRun): SpaceTimeDiagram {
+export function visualizeSystem(system: System, result: SystemRun): SpaceTimeDiagram {
   const { run, plan, verdict, operations } = result;
   const title = plan.mutant === undefined ? system.title : `${system.title}, mutant ${plan.mutant}`;
   const description =

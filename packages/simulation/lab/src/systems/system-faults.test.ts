@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import type { Lane } from "../visualization.ts";
 import { addedFault } from "./edit-faults.ts";
 import { drawFaultBars } from "./system-faults.ts";
-import { systemPicture } from "./system-diagram.ts";
+import { visualizeSystem } from "./system-diagram.ts";
 
 const lanes: readonly Lane[] = ["c1", "n1", "n2", "n3"].map((id) => ({ id, label: id, role: "node" }));
 
@@ -70,7 +70,7 @@ describe("a figure's faults", () => {
     const raft = findSystem("raft");
     const swarm = raft.plan({}, 7);
     const result = raft.run(swarm, 7, { record: true });
-    const { faults, lanes: diagramLanes } = systemPicture(raft, result);
+    const { faults, lanes: diagramLanes } = visualizeSystem(raft, result);
     const started = swarm.faults.filter(({ at }) => at < result.run.endedAt);
     expect(faults!.length).toBe(started.length);
     expect(faults!.length).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
 import { inMs } from "@fieldbook/kernel";
-import { outerEvent, readFateKey } from "@fieldbook/engine";
+import { outerEvent, readDeliveryKey } from "@fieldbook/engine";
 import type { HandledEvent, Necessity, Run, SystemRun } from "@fieldbook/engine";
 import { buildFailedRequestLines, getErrorText } from "./failed-requests.ts";
 import { describeCommand } from "./describe-fault.ts";
@@ -79,8 +79,8 @@ export function formatTimelineLines(
 }
 
 /** Returns the node's description of a message, if there is one. */
-const formatMessage = ({ fate }: HandledEvent, sent: ReadonlyMap<string, SentMessage>): string | undefined =>
-  fate < 0 ? undefined : sent.get(getMessageKey(readFateKey(fate)))?.description;
+const formatMessage = ({ deliveryKey }: HandledEvent, sent: ReadonlyMap<string, SentMessage>): string | undefined =>
+  deliveryKey < 0 ? undefined : sent.get(getMessageKey(readDeliveryKey(deliveryKey)))?.description;
 
 function describeEvent(event: HandledEvent, { run, requests }: TimelineContext): string {
   const { kind, label } = event;
@@ -118,14 +118,14 @@ function describeMessage(
   event: HandledEvent,
   context: TimelineContext,
 ): Pick<TimelineEvent, "action" | "from" | "detail"> {
-  const { time, label, body, cause, copy, fate } = event;
+  const { time, label, body, cause, copy, deliveryKey } = event;
   const { run, sent, requests, unusualLinks, faultFreeLatency } = context;
   const from = run.endpoints[run.handled[cause]?.endpoint ?? -1];
   const sender = from === undefined ? {} : { from };
   const verb = copy > 0 ? "receives a duplicate of" : "receives";
   const description =
     run.handled[cause]?.kind === "call" ? requests.formatRequest(body?.msg_id ?? -1) : formatMessage(event, sent);
-  const link = fate < 0 ? "" : getMessageKey(readFateKey(fate));
+  const link = deliveryKey < 0 ? "" : getMessageKey(readDeliveryKey(deliveryKey));
   const sentAt = unusualLinks.has(link) ? sent.get(link)!.at : Infinity;
   const sentAtSuffix = time - sentAt > faultFreeLatency ? `, sent at ${inMs(sentAt)}` : "";
   if (description !== undefined && description !== label)

@@ -58,7 +58,7 @@ export function readEditionClaims(
       current ?? stored.findLast((candidate) => isOutdated(override) || hasSameNumbers(candidate, claim));
     if (evidence === undefined) {
       throw new ContentError(
-        override.place,
+        override.location,
         `The claim "${claim.id}" hasn't been verified with these numbers and the current engine.`,
         `Run: fieldbook edition verify ${book.edition.name}`,
       );
@@ -67,7 +67,7 @@ export function readEditionClaims(
     if (override.action === "add" && !isProved(evidence)) {
       const problem = `The claim "${claim.id}" is ${status === "no difference" ? "meaningless: it also holds without its mechanism" : "false"}.`;
       throw new ContentError(
-        override.place,
+        override.location,
         problem,
         `Result: ${evidence.sides.claim.message}. Fix the claim's statement and expectation.`,
       );

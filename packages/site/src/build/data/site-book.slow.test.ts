@@ -24,7 +24,9 @@ describe("the current handbook", () => {
   });
 
   test("defines each glossary term before using it", () => {
-    expect(undefinedTerms(book).map(({ place, term }) => `${place.path}:${place.line} ${term.term}`)).toEqual([]);
+    expect(undefinedTerms(book).map(({ location, term }) => `${location.path}:${location.line} ${term.term}`)).toEqual(
+      [],
+    );
   });
 
   test("renders every diagram with a title", () => {

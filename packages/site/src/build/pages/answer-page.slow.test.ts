@@ -27,9 +27,17 @@ it("says who wrote a stock answer below its title, outside the text that threads
 });
 
 it("tells our answer in a company's copy of its chapter from one that the company wrote there", () => {
-  const place = { path: "ours/edition.yaml", line: 1 };
+  const location = { path: "ours/edition.yaml", line: 1 };
   const { id } = page.chapter;
-  const replaced = { edition: "Ours", target: "page", id, action: "replace", why: "", place, state: "fits" } as const;
+  const replaced = {
+    edition: "Ours",
+    target: "page",
+    id,
+    action: "replace",
+    why: "",
+    location,
+    state: "fits",
+  } as const;
   const chapter = { ...page.chapter, isEditionPage: true as const, overrides: [replaced] };
   const included = buildAnswerPage({ ...page, chapter }, book).html;
   expect(included).toContain("General advice from Fieldbook");

@@ -7,7 +7,7 @@ import {
   findPurpose,
   operatorCommands,
   planScene,
-  systemPicture,
+  visualizeSystem,
   systems,
   tellStory,
 } from "@fieldbook/lab";
@@ -127,7 +127,7 @@ function renderWorkbench(system: System, code: string): string {
     code,
     exports: exportFormats.map(({ id: format, name, description }) => ({ id: format, name, description })),
   };
-  const figure = drawVisualization(systemPicture(system, result), `run-${id}`);
+  const figure = drawVisualization(visualizeSystem(system, result), `run-${id}`);
   const caption = `<p>A run of ${result.run.history.length} operations without faults, seed ${exampleSeed}. With JavaScript, this is a workbench with faults, mutants, fuzzing, and shrinking.</p>`;
   return `<fieldbook-workbench class="not-content" data-workbench="${escapeHtml(JSON.stringify(data))}">${caption}${figure}</fieldbook-workbench>`;
 }
@@ -171,7 +171,7 @@ export function renderCounterexample(system: System, result: SystemRun): string 
     timeline.control === undefined
       ? ""
       : `<p>The correct system with the same faults and requests: <strong>${timeline.control.verdict}</strong>${escapeHtml(afterVerdict(timeline.control))}</p>`,
-    `<div class="not-content">${drawVisualization(systemPicture(system, result), `caught-${system.id}`)}</div>`,
+    `<div class="not-content">${drawVisualization(visualizeSystem(system, result), `caught-${system.id}`)}</div>`,
   ];
   return parts.filter((part) => part !== "").join("\n");
 }

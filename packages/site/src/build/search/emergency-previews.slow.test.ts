@@ -42,8 +42,8 @@ it("doesn't describe a company's own steps with our sentence", () => {
 /** Returns the DNS page's audience once an edition has added to its opening, or replaced it. */
 function editDnsOpening(action: "add" | "replace", text: string): string | undefined {
   const { url, body } = listAnswerPages(book).find(({ id }) => id === "answers/dns-lookups-are-failing")!;
-  const place = { path: "ours/edition.yaml", line: 1 };
-  const override = { edition: "Ours", target: "block", id: "", action, why: "", place, state: "fits" } as const;
+  const location = { path: "ours/edition.yaml", line: 1 };
+  const override = { edition: "Ours", target: "block", id: "", action, why: "", location, state: "fits" } as const;
   const edit = (block: Block): readonly Block[] =>
     block === body[0] ? [{ ...block, id: "ours", text, override }, ...(action === "add" ? [block] : [])] : [block];
   const parts = book.parts.map((part) => ({

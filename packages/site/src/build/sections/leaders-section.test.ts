@@ -81,14 +81,14 @@ describe("the build", () => {
 
   it("counts a decision as an edition's own if it's on the edition's page or in its passage", () => {
     const stock = buildSmallest(smallest);
-    const place = { path: "ours/edition.yaml", line: 1 };
+    const location = { path: "ours/edition.yaml", line: 1 };
     const override = {
       edition: "Ours",
       target: "block",
       id: "a",
       action: "add",
       why: "",
-      place,
+      location,
       state: "fits",
     } as const;
     const inPassage = { ...stock, blocks: stock.blocks.map((block) => ({ ...block, override })) };

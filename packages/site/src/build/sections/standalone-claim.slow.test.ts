@@ -8,14 +8,14 @@ it.each([
   ["holds", true],
   ["not run again", false],
 ] as const)("only confirms an edition's numbers if their evidence is current: %s", (standing, isConfirmed) => {
-  const place = { path: "edition.yaml", line: 1 };
+  const location = { path: "edition.yaml", line: 1 };
   const override = {
     edition: "Ours",
     target: "claim",
     id,
     action: "parameters",
     why: "",
-    place,
+    location,
     state: "fits",
   } as const;
   const result = {

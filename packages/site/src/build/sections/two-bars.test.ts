@@ -6,9 +6,9 @@ import { renderTwoBars } from "./two-bars.ts";
 const draw = (before: number, after: number, overrides: Partial<TwoBars> = {}): string => {
   const side = (mean: number) => ({ metrics: { failed: { mean } }, parameters: {}, runs: 1 });
   const evidence = { sides: { claim: side(before), control: side(after) } } as unknown as Evidence;
-  const place = { path: "book/a.md", line: 1 };
+  const location = { path: "book/a.md", line: 1 };
   const texts = { claim: { label: "Retry all" }, control: { label: "Retry some" } };
-  const bars = { shows: "Customers <b>", counts: "failed", remedy: "control", place, ...overrides } as const;
+  const bars = { shows: "Customers <b>", counts: "failed", remedy: "control", location, ...overrides } as const;
   return renderTwoBars(bars, texts, evidence);
 };
 

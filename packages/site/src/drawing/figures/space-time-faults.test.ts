@@ -1,5 +1,5 @@
 import type { DiagramFault, SpaceTimeDiagram } from "@fieldbook/lab";
-import { findSystem, systemPicture } from "@fieldbook/lab";
+import { findSystem, visualizeSystem } from "@fieldbook/lab";
 import { describe, expect, it } from "vitest";
 import { breaksLane } from "./fault-marks.ts";
 import { drawSpaceTime, explainDiagram } from "./space-time.ts";
@@ -7,7 +7,7 @@ import { createSpaceTimeView } from "./space-time-view.ts";
 
 const buildDiagram = (id: string, seed: number): SpaceTimeDiagram => {
   const system = findSystem(id);
-  return systemPicture(system, system.run(system.plan({}, seed), seed, { record: true }));
+  return visualizeSystem(system, system.run(system.plan({}, seed), seed, { record: true }));
 };
 const diagram = buildDiagram("quorum-register", 7);
 const node = diagram.lanes.length - 1;

@@ -1,5 +1,5 @@
 import type { SpaceTimeDiagram } from "@fieldbook/lab";
-import { findSystem, systemPicture } from "@fieldbook/lab";
+import { findSystem, visualizeSystem } from "@fieldbook/lab";
 import { describe, expect, it } from "vitest";
 import { drawSpaceTime } from "./space-time.ts";
 
@@ -7,7 +7,7 @@ const sizes = ["wide", "narrow"] as const;
 
 function buildDiagram(id: string, seed: number): SpaceTimeDiagram {
   const system = findSystem(id);
-  return systemPicture(system, system.run(system.plan({}, seed), seed, { record: true }));
+  return visualizeSystem(system, system.run(system.plan({}, seed), seed, { record: true }));
 }
 
 /** Returns each operation label's right edge, baseline, and minimum width. */

@@ -6,7 +6,7 @@ import { attachTimeCursor } from "../../drawing/figures/time-cursor.ts";
 /** A visualization and its container. */
 export interface FigureTarget {
   readonly container: HTMLElement;
-  readonly picture: Visualization;
+  readonly visualization: Visualization;
   /** Unique on the page. */
   readonly id: string;
 }
@@ -16,12 +16,12 @@ export interface FigureTarget {
  *
  * @returns The scrubber, for a space-time diagram.
  */
-export function showFigure({ container, picture, id }: FigureTarget): Scrubber | undefined {
-  container.innerHTML = drawVisualization(picture, id);
-  if (picture.kind === "time-series") attachTimeCursor(container, [picture]);
-  if (picture.kind === "service") attachTimeCursor(container, [picture.series, picture.latency]);
-  if (picture.kind !== "space-time") return undefined;
-  const scrubber = new Scrubber(container, picture, id);
+export function showFigure({ container, visualization, id }: FigureTarget): Scrubber | undefined {
+  container.innerHTML = drawVisualization(visualization, id);
+  if (visualization.kind === "time-series") attachTimeCursor(container, [visualization]);
+  if (visualization.kind === "service") attachTimeCursor(container, [visualization.series, visualization.latency]);
+  if (visualization.kind !== "space-time") return undefined;
+  const scrubber = new Scrubber(container, visualization, id);
   scrubber.attach();
   return scrubber;
 }

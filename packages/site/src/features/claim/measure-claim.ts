@@ -92,7 +92,7 @@ function buildDrawing(
   if (figure.kind === "time") return buildTimeDrawing(visualization, figure, texts);
   if (figure.kind === "operations" && visualization.kind === "space-time")
     return buildOperationsDrawing(visualization, runOtherSide());
-  return { kind: "picture", picture: visualization };
+  return { kind: "picture", visualization };
 }
 
 /** Checks the property in each run, then does the same for the other side. */

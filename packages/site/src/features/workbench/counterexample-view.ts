@@ -63,8 +63,8 @@ export class CounterexampleView {
   show(counterexample: CounterexampleData, edit?: EditEffect): void {
     const { run, replayed, timeline } = counterexample;
     if (edit === undefined) {
-      const { plan, seed, faults, picture } = run;
-      const duration = picture.kind === "space-time" ? picture.duration : plan.healedAt;
+      const { plan, seed, faults, visualization } = run;
+      const duration = visualization.kind === "space-time" ? visualization.duration : plan.healedAt;
       const visibleUntil = Math.min(plan.healedAt, Math.ceil(duration * laneLengthFactor));
       this.#original = { plan, seed, faults, visibleUntil };
       if (faults.length <= maxUncollapsedFaults) this.#lanes.element.open = true;
@@ -76,7 +76,7 @@ export class CounterexampleView {
       make("h3", {}, getHeading(counterexample, edit)),
       make("p", {}, `Seed ${run.seed}: ${formatEventCount(counterexample)}`),
     );
-    const figure = createFigure(run.picture, "wb-small");
+    const figure = createFigure(run.visualization, "wb-small");
     void loadFigures().then(({ showFigure }) => linkFigureToLanes(figure, showFigure(figure), run, this.#lanes));
     this.#body.replaceChildren(
       ...(timeline === undefined ? [] : renderTimeline(timeline)),

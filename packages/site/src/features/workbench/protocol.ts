@@ -13,7 +13,7 @@ export interface RunView {
   /** The time from the end of the faults to convergence in µs, or `undefined` if it didn't converge. */
   readonly recovery: number | undefined;
   readonly marks: readonly string[];
-  readonly picture: Visualization;
+  readonly visualization: Visualization;
   /** Together with the seed, this fully determines the run. */
   readonly plan: Plan;
   readonly seed: number;

@@ -54,7 +54,7 @@ function renderExports(run: RunView, { formats, save }: ExportOptions): HTMLElem
 
 export const createFigure = (visualization: Visualization, id: string): FigureTarget => ({
   container: make("div", { class: "wb-figure" }),
-  picture: visualization,
+  visualization,
   id,
 });
 
@@ -89,7 +89,7 @@ export function renderRun(
 
 /** Links the figure to the fault lanes, so that dragging a fault in the figure also moves it in the lanes. */
 export function linkFigureToLanes(
-  { container, picture: visualization }: FigureTarget,
+  { container, visualization }: FigureTarget,
   scrubber: Scrubber | undefined,
   { faults, plan }: RunView,
   lanes: FaultLanes,
@@ -112,7 +112,7 @@ export function showRuns(
   exportOptions: ExportOptions,
 ): void {
   if (comparison === undefined) {
-    const figure = createFigure(run.picture, "wb-run");
+    const figure = createFigure(run.visualization, "wb-run");
     void loadFigures().then(({ showFigure }) => linkFigureToLanes(figure, showFigure(figure), run, lanes));
     container.replaceChildren(renderRun(run, figure.container, exportOptions));
     return;
@@ -133,8 +133,8 @@ export function showRuns(
 
 /** Pairs a diagram with another so that they share a time scale and mark where they diverge. */
 const pairDiagrams = (
-  { picture: visualization }: RunView,
-  { picture: alongside }: RunView,
+  { visualization }: RunView,
+  { visualization: alongside }: RunView,
   difference: RunDifference | undefined,
 ): Visualization =>
   visualization.kind === "space-time" && alongside.kind === "space-time"

@@ -81,7 +81,7 @@ export interface OperationsDrawing {
 
 export interface VisualizationDrawing {
   readonly kind: "picture";
-  readonly picture: Visualization;
+  readonly visualization: Visualization;
 }
 
 export type ClaimDrawing =
