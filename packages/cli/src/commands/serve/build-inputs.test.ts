@@ -2,7 +2,7 @@ import { hashHandbook } from "@fieldbook/site/builder";
 import { execFileSync } from "node:child_process";
 import { renameSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
 import { hashBuildInputs, hashEditionInputs } from "./build-inputs.ts";
 
@@ -47,7 +47,8 @@ it.each([
   "base: >-\n  parent\n",
   "  base: parent\n",
   "owner: &name parent\nbase: *name\n",
-])("includes the base in %j", (config) => {
+  Buffer.from("\uFEFFbase: parent\r\n", "utf16le"),
+])("includes the base in config %#", (config) => {
   writeTempFile("team/edition.yaml", config);
   const previous = hashEditionInputs(join(dir, "team"));
   writeTempFile("parent/pages/a.md", config);
@@ -55,18 +56,15 @@ it.each([
 });
 
 it("includes the edition, the handbook's files, and the handbook's Git history", () => {
-  onTestFinished(() => void vi.unstubAllEnvs());
   writeTempFile("ours/edition.yaml", "base: fieldbook\n");
   const inputs = hashBuildInputs(edition);
   expect(inputs).toContain(hashEditionInputs(edition));
   expect(inputs).toContain(hashHandbook());
   // This gives the handbook a history that the test can change.
-  vi.stubEnv("GIT_DIR", join(dir, "history", ".git"));
-  writeTempFile("history/README.md", "");
   git("init", "--quiet");
-  const previous = hashBuildInputs(undefined);
+  const previous = hashBuildInputs(undefined, edition);
   git("commit", "--allow-empty", "--message=Start");
-  expect(hashBuildInputs(undefined)).not.toBe(previous);
+  expect(hashBuildInputs(undefined, edition)).not.toBe(previous);
 });
 
 it("has no hash if the edition can't be read", () => {

@@ -41,17 +41,17 @@ export function hashEditionInputs(edition: string | undefined): string {
 }
 
 /** A clone's version pages come from its Git history. The package ships them. */
-function hashHandbookHistory(): string {
+function hashHandbookHistory(cloneDir: string): string {
   if (isPackaged) return "";
   return createHash("sha256")
-    .update(queryGit(sourceDir, "rev-list", "HEAD") ?? "")
+    .update(queryGit(cloneDir, "rev-list", "HEAD") ?? "")
     .digest("hex");
 }
 
 /** Returns `undefined` if a file can't be read. The build then runs, and reports that file if it's needed. */
-export function hashBuildInputs(edition: string | undefined): string | undefined {
+export function hashBuildInputs(edition: string | undefined, cloneDir = sourceDir): string | undefined {
   try {
-    return [hashEditionInputs(edition), hashHandbook(), hashHandbookHistory(), hasLinkPreviews()].join(" ");
+    return [hashEditionInputs(edition), hashHandbook(), hashHandbookHistory(cloneDir), hasLinkPreviews()].join(" ");
   } catch (error) {
     if (error instanceof Error && "syscall" in error) return undefined;
     throw error;

@@ -10,9 +10,9 @@ it("has defaults, including a wait above the common 30 s timeout", () => {
   expect(read(base)).toMatchObject({ service: "shop", wait: 35_000, stopSignal: "SIGTERM", complete: false });
 });
 
-it("reads the same config with a BOM and CRLF line endings", () => {
+it("reads the same config with CRLF line endings", () => {
   const text = "start: a\nrequests:\n  - send: POST /\n    json:\n      n: 5\ndependencies:\n  A:\n";
-  expect(read(`${text.replaceAll("\n", "\r\n")}`)).toEqual(read(text));
+  expect(read(text.replaceAll("\n", "\r\n"))).toEqual(read(text));
 });
 
 it("keeps the types in JSON bodies, including aliased ones", () => {

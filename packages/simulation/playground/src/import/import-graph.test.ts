@@ -149,8 +149,8 @@ describe("importing a Compose file", () => {
     expect(imported.omitted).toEqual(["Calls that would form a cycle: b → a."]);
   });
 
-  it("ignores a byte order mark and line endings", () => {
-    expect(importGraph(`${compose.replaceAll("\n", "\r\n")}`, "compose.yaml").text).toBe(text);
+  it("ignores line endings", () => {
+    expect(importGraph(compose.replaceAll("\n", "\r\n"), "compose.yaml").text).toBe(text);
   });
 });
 
