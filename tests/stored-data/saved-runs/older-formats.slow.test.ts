@@ -41,7 +41,8 @@ it("converts a saved test", () => {
     request: { duration: 1_000_000 },
     decisions: { format: "fieldbook counterexample 2" },
   });
-  expect(JSON.stringify(saved)).not.toMatch(/"(says|lasts)"/);
+  expect(saved!.run.handled.some(({ deliveryKey }) => deliveryKey >= 0)).toBe(true);
+  expect(JSON.stringify(saved)).not.toMatch(/"(says|lasts|fate)"/);
 });
 
 it("replays a saved test with the trace hash that 0.10.0 printed", async () => {
