@@ -75,20 +75,20 @@ export const benchmarkAnchors: Bench = async (options, listener) => {
       bar: { kind: "max", value: 7 },
     });
   }
-  const freeFormScore = computeScore(
-    loadWrittenHistories("held out").flatMap((history) => measurePublish(history, unchanged)),
-  );
-  for (const [description, fraction] of [
-    [`found (of ${freeFormScore.surviving})`, freeFormScore.correct],
-    ["found or suggested to the thread's owner", freeFormScore.foundOrSuggested],
-    [`misplaced (of ${freeFormScore.deleted} deleted)`, freeFormScore.falseAnchors],
-  ] as const) {
-    rows.push({
-      bench: "anchors",
-      description: `free-form rewrite: ${description}`,
-      unit: "%",
-      ours: toPercentSummary(fraction),
-    });
-  }
-  return rows;
+  return [...rows, ...scoreFreeFormRewrites(unchanged)];
 };
+
+function scoreFreeFormRewrites(unchanged: ReturnType<typeof listUnchangedPages>): readonly Row[] {
+  const score = computeScore(loadWrittenHistories("held out").flatMap((history) => measurePublish(history, unchanged)));
+  const fractions = [
+    [`found (of ${score.surviving})`, score.correct],
+    ["found or suggested to the thread's owner", score.foundOrSuggested],
+    [`misplaced (of ${score.deleted} deleted)`, score.falseAnchors],
+  ] as const;
+  return fractions.map(([description, fraction]) => ({
+    bench: "anchors",
+    description: `free-form rewrite: ${description}`,
+    unit: "%",
+    ours: toPercentSummary(fraction),
+  }));
+}

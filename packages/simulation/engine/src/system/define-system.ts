@@ -111,6 +111,8 @@ const toProperty = (property: string, description: string): System["properties"]
   kind: "outcome",
 });
 
+const toMutantSummary = ({ id, description, seen }: System["mutants"][number]) => ({ id, description, seen });
+
 /**
  * Defines a system.
  *
@@ -151,11 +153,7 @@ export function defineSystem<State extends object, Requests extends Body, Replie
       ...(definition.recovers === undefined ? [] : [recovery]),
       ...(definition.prompt === undefined ? [] : [promptness]),
     ],
-    mutants: (definition.mutants ?? []).map((mutant) => ({
-      id: mutant.id,
-      description: mutant.description,
-      seen: mutant.seen,
-    })),
+    mutants: (definition.mutants ?? []).map(toMutantSummary),
     counterexamples: definition.counterexamples ?? {},
     commands: Object.keys(definition.node.operator ?? {}),
     operator: definition.operator ?? [],

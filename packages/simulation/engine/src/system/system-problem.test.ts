@@ -190,7 +190,7 @@ it.each<[subject: string, check: object]>([
 ])("fails a run if %s has the old name for its message", (subject, check) => {
   const system = defineSystem({ ...definition, properties: [{ id: "any", description: "", ...check } as never] });
   for (const options of [{}, { judge: ["any"] }]) {
-    expect(() => runSystem(system, { seed: 1 }, options)).toThrow(
+    expect(() => system.run(system.plan({}, 1), 1, options)).toThrow(
       `${subject} uses the old name \`says\`. Rename it to \`message\`.`,
     );
   }

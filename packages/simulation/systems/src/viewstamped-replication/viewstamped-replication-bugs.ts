@@ -1,55 +1,12 @@
 /** Common bugs in Viewstamped Replication. Each mutant replaces part of the correct node. */
 import { call, copied, crash, cut, cutOneWay, scene, slow } from "@fieldbook/engine";
-import type { Message } from "@fieldbook/engine";
 import type { KnownBug } from "../shared/known-bug.ts";
 import { withBugs } from "../shared/known-bug.ts";
-import { commitUpTo, enterView, countToleratedFailures, isPrimary } from "./replica.ts";
-import { beginView, mergeCrashVector, buildCrashVector } from "./view-change.ts";
-import type {
-  Ctx,
-  Entry,
-  CrashVector,
-  Replies,
-  Requests,
-  State,
-  ViewstampedConfig,
-} from "./viewstamped-replication-state.ts";
-import { correctSystem, prepare } from "./viewstamped-replication.ts";
-
-type Handle<Received extends Message> = (state: State, message: Received, ctx: Ctx) => void;
-
-/** Wraps a view change handler so that a recovering replica takes part. */
-const ignoringRecovery =
-  <Received extends Message<Requests & { readonly view: number }>>(handle: Handle<Received>): Handle<Received> =>
-  (state, message, ctx) => {
-    const { status, view } = state;
-    if (status === "recovering" && message.body.view > view) state.status = "view-change";
-    handle(state, message, ctx);
-    if (state.view === view) state.status = status;
-  };
-
-/** Wraps a handler to ignore whether the sender has restarted. */
-const ignoringRestarts =
-  <Received extends Message<Requests & { readonly lives: CrashVector }>>(handle: Handle<Received>): Handle<Received> =>
-  (state, message, ctx) =>
-    handle(state, { ...message, body: { ...message.body, lives: buildCrashVector(state, ctx) } }, ctx);
-
-/** Wraps a handler so that a new primary starts its view with only f logs, including its own. */
-const withTooFewLogs =
-  <Received extends Message>(handle: Handle<Received>): Handle<Received> =>
-  (state, message, ctx) => {
-    handle(state, message, ctx);
-    if (state.status === "view-change" && state.logs.size === countToleratedFailures(ctx)) beginView(state, ctx);
-  };
-
-/** Wraps a handler so that a request is always appended to the primary's log, even if it's a duplicate. */
-const withoutDeduplication =
-  <Received extends Message>(handle: Handle<Received>, getRequest: (message: Received) => Entry): Handle<Received> =>
-  (state, message, ctx) => {
-    const { length } = state.log;
-    handle(state, message, ctx);
-    if (isPrimary(state, ctx) && state.log.length === length) prepare(state, getRequest(message), ctx);
-  };
+import { ignoringRecovery, ignoringRestarts, withoutDeduplication, withTooFewLogs } from "./faulty-handlers.ts";
+import { commitUpTo, enterView, isPrimary } from "./replica.ts";
+import { mergeCrashVector, buildCrashVector } from "./view-change.ts";
+import type { Replies, Requests, State, ViewstampedConfig } from "./viewstamped-replication-state.ts";
+import { correctSystem } from "./viewstamped-replication.ts";
 
 export const viewstampedReplicationBugs: readonly KnownBug<State, Requests, Replies, ViewstampedConfig>[] = [
   {
