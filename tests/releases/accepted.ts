@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { RenamedKeys } from "./compare.ts";
 
 /** A deliberate change since the latest release. The changelog has its upgrade step. */
 interface AcceptedChange {
@@ -19,13 +20,16 @@ interface Upgrade {
 
 const acceptedFile = join(import.meta.dirname, "testdata", "accepted.json");
 const upgradesFile = join(import.meta.dirname, "testdata", "upgrades.json");
+const renamedKeysFile = join(import.meta.dirname, "testdata", "renamed-keys.json");
 
 export const accepted = JSON.parse(readFileSync(acceptedFile, "utf8")) as readonly AcceptedChange[];
 export const upgrades = JSON.parse(readFileSync(upgradesFile, "utf8")) as readonly Upgrade[];
+export const renamedKeys = JSON.parse(readFileSync(renamedKeysFile, "utf8")) as RenamedKeys;
 
 /** A new recording has every change. */
 export function clearAccepted(): void {
   for (const file of [acceptedFile, upgradesFile]) writeFileSync(file, "[]\n");
+  writeFileSync(renamedKeysFile, "{}\n");
 }
 
 /** Returns a recorded command line as it is after its user has followed the changelog. */

@@ -27,6 +27,15 @@ describe("listDifferences", () => {
     expect(listDifferences(json(old), json(current))).toEqual([difference]);
   });
 
+  it.each([
+    [{ text: "a" }, { message: "a" }, []],
+    [{ text: "a" }, { message: 1 }, ["$.text was string, is number"]],
+    [{ text: "a" }, { other: "a" }, ["$.text is gone"]],
+    [{ text: "a", message: "b" }, { message: "b" }, ["$.text is gone"]],
+  ])("follows a renamed key from %j to %j", (old, current, differences) => {
+    expect(listDifferences(json(old), json(current), { text: ["message"] })).toEqual(differences);
+  });
+
   it("reports a new exit code, and JSON that became text", () => {
     expect(listDifferences(json({ a: 1 }), summarize(2, "a: 1"))).toEqual(["exit was 0, is 2", "$ is gone"]);
   });

@@ -1,15 +1,20 @@
 import type { Summary } from "./summary.ts";
 import { joinPath } from "./summary.ts";
 
+/** The names that a JSON key may have now, by its name in the recording. */
+export type RenamedKeys = Readonly<Record<string, readonly string[]>>;
+
 /** Lists the keys that were removed or have a new type. The children of a removed key aren't listed too. */
-function compareKeys(old: Summary, current: Summary): string[] {
+function compareKeys(old: Summary, current: Summary, renamed: RenamedKeys): string[] {
   const containers = new Set([""]);
   for (const [parent, types] of Object.entries(current.keys))
     for (const [key, type] of Object.entries(types))
       if (/object|array/.test(type)) containers.add(joinPath(parent, key));
   return Object.entries(old.keys).flatMap(([parent, types]) =>
     Object.entries(types).flatMap(([key, oldType]) => {
-      const type = current.keys[parent]?.[key];
+      // A name that the object already had belongs to another key.
+      const newNames = Object.hasOwn(renamed, key) ? renamed[key]!.filter((name) => !(name in types)) : [];
+      const type = [key, ...newNames].map((name) => current.keys[parent]?.[name]).find((found) => found !== undefined);
       const path = joinPath(parent, key);
       if (type === undefined) return containers.has(parent) ? [`${path} is gone`] : [];
       return type.split("|").every((name) => oldType.split("|").includes(name))
@@ -42,9 +47,9 @@ function compareNumbers({ numbers: old = {} }: Summary, { numbers }: Summary): s
 }
 
 /** Lists the changes that could break a script written for `old`. New keys and new identifiers can't. */
-export const listDifferences = (old: Summary, current: Summary): string[] => [
+export const listDifferences = (old: Summary, current: Summary, renamed: RenamedKeys = {}): string[] => [
   ...(old.exit === current.exit ? [] : [`exit was ${old.exit}, is ${current.exit}`]),
-  ...compareKeys(old, current),
+  ...compareKeys(old, current, renamed),
   ...compareIds(old, current),
   ...compareNumbers(old, current),
 ];

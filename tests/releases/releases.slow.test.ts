@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { loadAllCommands } from "../../packages/cli/src/command-reference.ts";
 import { fieldbookCommand } from "../../packages/cli/src/fieldbook.fixture.ts";
-import { listAcceptedDifferences } from "./accepted.ts";
+import { listAcceptedDifferences, renamedKeys } from "./accepted.ts";
 import { assertRan } from "./assert-ran.ts";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
@@ -28,7 +28,7 @@ describe("a released command line keeps its exit code, JSON keys, and identifier
       const run = await runCase(fieldbookCommand, testCase);
       runs.set(name, run);
       assertRan(run.stderr);
-      const differences = listDifferences(recording.cases[name]!, run.summary);
+      const differences = listDifferences(recording.cases[name]!, run.summary, renamedKeys);
       expect(differences, `fieldbook ${testCase.run}\n${run.stderr}`).toEqual(listAcceptedDifferences(name));
     });
   }

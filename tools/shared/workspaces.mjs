@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { repoPath } from "./paths.mjs";
 
-/** @type {{ packages: Record<string, { resolved?: string }> }} */
-const lock = JSON.parse(readFileSync(repoPath("package-lock.json"), "utf8"));
+const lock = /** @type {{ packages: Record<string, { resolved?: string }> }} */ (
+  JSON.parse(readFileSync(repoPath("package-lock.json"), "utf8"))
+);
 
 /**
  * Returns a workspace's directory, relative to the project's root.

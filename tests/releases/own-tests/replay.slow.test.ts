@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { repoPath } from "../../../tools/shared/paths.mjs";
-import { listAcceptedDifferences, upgradeArguments } from "../accepted.ts";
+import { listAcceptedDifferences, renamedKeys, upgradeArguments } from "../accepted.ts";
 import { listDifferences } from "../compare.ts";
 import { readOwnRecording } from "./recording.ts";
 import { startReplayer } from "./replayer.ts";
@@ -22,7 +22,7 @@ describe(
       it(`${name} ${invocation.source}`, async () => {
         const args = upgradeArguments(name, invocation.args);
         const output = await replayer.run({ ...invocation, args });
-        const differences = listDifferences(results[name]!, summarizeOutput(output));
+        const differences = listDifferences(results[name]!, summarizeOutput(output), renamedKeys);
         expect(differences, `fieldbook ${args.join(" ")}\n${output.stderr}`).toEqual(listAcceptedDifferences(name));
       });
     }

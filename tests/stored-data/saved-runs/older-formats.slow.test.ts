@@ -3,8 +3,7 @@ import { join } from "node:path";
 import { readCounterexample } from "@fieldbook/engine";
 import { parseSavedTest } from "@fieldbook/host";
 import { engineIdentity } from "@fieldbook/lab/node";
-import * as v from "valibot";
-import { expect, it } from "vitest";
+import { assert, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../../packages/cli/src/fieldbook.fixture.ts";
 import { replayRun } from "../../../packages/server/src/counterexamples/replay-run.ts";
 import { submittedRunSchema } from "../../../packages/server/src/counterexamples/submitted-run.ts";
@@ -26,9 +25,11 @@ it("replays a counterexample with the same trace hash", async () => {
   expect([code, out]).toEqual([1, expect.stringContaining("The run is identical, event for event.")]);
 });
 
-it("replays a counterexample that's stored in a thread", () => {
+it("replays a counterexample that's stored in a thread", async () => {
   const counterexample = JSON.parse(read("counterexample.json")) as { readonly traceHash: string };
-  const replayed = replayRun(v.parse(submittedRunSchema, { counterexample }), engineIdentity());
+  const parsed = await submittedRunSchema["~standard"].validate({ counterexample });
+  assert(parsed.issues === undefined, JSON.stringify(parsed.issues));
+  const replayed = replayRun(parsed.value, engineIdentity());
   expect(replayed).toMatchObject({ system: "raft", traceHash: counterexample.traceHash });
 });
 

@@ -116,7 +116,7 @@ it("keeps a byte order mark in the files that it pins, and in a page's hash", ()
   pin();
   expect(String(readBytes("edition.yaml"))).toMatch(/^\uFEFF\w[^]*pin:/);
   expect(String(readBytes("answers/how-many.md"))).toMatch(/^\uFEFF---\nbasedOn/);
-  expect(JSON.stringify([...assemble().records.values()])).toContain(hashContent("page", page));
+  expect(JSON.stringify([...assemble().records!.values()])).toContain(hashContent("page", page));
 });
 
 it("only gives Accept a UTF-8 file, with its byte order mark", () => {

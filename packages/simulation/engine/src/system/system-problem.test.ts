@@ -189,7 +189,7 @@ it.each<[subject: string, check: object]>([
   ['the violation "lost"', { watch: () => () => ({ code: "lost", values: {}, says: "Lost" }) }],
 ])("fails a run if %s has the old name for its message", (subject, check) => {
   const system = defineSystem({ ...definition, properties: [{ id: "any", description: "", ...check } as never] });
-  for (const options of [{}, { judge: ["any"] }]) {
+  for (const options of [undefined, { judge: ["any"] }]) {
     expect(() => system.run(system.plan({}, 1), 1, options)).toThrow(
       `${subject} uses the old name \`says\`. Rename it to \`message\`.`,
     );

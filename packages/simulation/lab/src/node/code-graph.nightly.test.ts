@@ -11,13 +11,13 @@ const scratch = mkdtempSync(join(tmpdir(), "fieldbook-code-graph-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 function listReachable(files: Readonly<Record<string, string>>, from: string): readonly string[] {
-  const packages = mkdtempSync(join(scratch, "packages-"));
-  const row = join(packages, "simulation");
+  const packagesDir = mkdtempSync(join(scratch, "packages-"));
+  const row = join(packagesDir, "simulation");
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(row, path)), { recursive: true });
     writeFileSync(join(row, path), text);
   }
-  const reached = new CodeGraph(packages).listReachable([join(row, from)]);
+  const reached = new CodeGraph(packagesDir).listReachable([join(row, from)]);
   return reached.map((path) => relative(row, path).replaceAll("\\", "/"));
 }
 
