@@ -1,5 +1,5 @@
 /** The hash of the only inline script, which starts the exercise sandbox. See `site/src/features/exercise/sandbox.ts`. */
-const sandboxScriptHash = "sha256-FDPGclQUVjaOlqB9r/HQyK8EnmJ1fdV5BitgxCc9viw=";
+const sandboxScriptHash = "sha256-nYQycpUmN2ywFZG+D7BbScXHu9Edwsqh0fzHETLmnzo=";
 
 /**
  * Builds the CSP. Scripts come only from this site's files, and a browser test checks that pages have no inline ones.
