@@ -113,6 +113,20 @@ it("upgrades work that was parked in the old format when its author returns", as
   expect(readAnswers(other)).toBe("0 1");
 });
 
+it("doesn't take parked work that only has a question's day for a reset", async () => {
+  const dayKey = `${oldKey}:right-on`;
+  const account = createAccount();
+  account.items.set(oldKey, { key: oldKey, value: "1 1", changedAt: 7, lineage: "a:1" });
+  account.items.set(dayKey, { key: dayKey, value: "2027-01-01", changedAt: 8, lineage: "a:1" });
+  const known = { [dayKey]: { changedAt: 8, lineage: "a:1", fingerprint: fingerprint("2027-01-01") } };
+  const parked = { state: { ...createState(), account: "ann", known }, items: [[dayKey, "2027-01-02"]] };
+  const browser = createBrowser(account, { "fieldbook-unsaved:ann": JSON.stringify(parked) });
+  const other = createBrowser(account);
+  await browser.sync();
+  await other.sync();
+  expect([readAnswers(browser), readAnswers(other)]).toEqual(["1 1", "1 1"]);
+});
+
 it("keeps this browser's answers when an old file has others, and takes the days that it lacks", () => {
   const browser = createBrowser(createAccount());
   answer(browser, 1);

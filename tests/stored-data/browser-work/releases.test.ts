@@ -157,6 +157,26 @@ describe.each(releases)("work from %s", (release) => {
     expect([browser, fresh].map((other) => readAnswers(other, "wrong"))).toEqual(["0 1", "0 1"]);
   });
 
+  it("loses nothing if the tab is closed at any point of the upgrade", async () => {
+    const storage = createMemoryStorage(offline);
+    const interrupted: Record<string, string>[] = [];
+    for (const method of ["setItem", "removeItem"] as const) {
+      const write = storage[method].bind(storage);
+      storage[method] = (key: string, value = "") => {
+        write(key, value);
+        interrupted.push(readAll(storage));
+      };
+    }
+    upgradeStorage(storage);
+    expect(interrupted.length).toBeGreaterThan(questions.length);
+    for (const stored of interrupted) {
+      const account = openAccount();
+      const [browser, fresh] = [createBrowser(account, stored), createBrowser(account)];
+      for (const other of [browser, fresh]) await other.sync();
+      expect([view(browser.storage), view(fresh.storage)]).toEqual([asEdited, asEdited]);
+    }
+  });
+
   it("stays as it is if storage is too full to convert it", () => {
     const storage = createMemoryStorage(offline);
     const setItem = storage.setItem.bind(storage);

@@ -59,8 +59,9 @@ function adoptAnswers(
   if (editedAt !== undefined) state.editedAt[key] = Math.max(editedAt, state.editedAt[key] ?? 0);
   if (!isFirstConversion)
     return isOlder || converted === null ? mergeAnswers(converted, current) : mergeAnswers(current, converted);
-  const { changedAt, write } = describeConversion(oldKeys.map((oldKey) => state.known[oldKey] ?? noVersion));
-  if (changedAt > 0) {
+  // Parked work can have a day without its answers. With a version, the missing answers would count as a reset.
+  if ((state.known[getOldAnswersKey(id)]?.changedAt ?? 0) > 0) {
+    const { changedAt, write } = describeConversion(oldKeys.map((oldKey) => state.known[oldKey] ?? noVersion));
     // This is the version that converting the account's copy gives, so a later version simply replaces a saved one.
     const lineage = extendLineage(noVersion, write);
     state.known[key] = { changedAt, lineage, fingerprint: isSaved ? fingerprint(converted) : "unknown" };
@@ -68,7 +69,10 @@ function adoptAnswers(
   return converted;
 }
 
-/** Returns the values to store by key, where null deletes a key, and updates `state` to match. */
+/**
+ * Returns the values to store by key, where null deletes a key, and updates `state` to match. Each question's new key
+ * comes just before its old ones, so a tab can be closed at any point, and the upgrade needs little extra room.
+ */
 function planChanges(storage: Storage, state: SyncState): ReadonlyMap<string, string | null> {
   const keys = listKeys(storage).filter((key) => key === decisionsKey || isOldAnswerKey(key));
   const upgraded = upgradeEntries(new Map(keys.map((key) => [key, storage.getItem(key)!])), (id) => {
@@ -80,12 +84,12 @@ function planChanges(storage: Storage, state: SyncState): ReadonlyMap<string, st
     // Beside converted answers, an undated one can only have come later.
     return time || (storage.getItem(getQuestionKey(id)) === null ? 0 : Date.now());
   });
-  // Deleting comes first, because it makes room.
-  const changes = new Map([...keys.map((key) => [key, null] as const), ...upgraded]);
+  const changes = new Map([...upgraded].filter(([key]) => key === decisionsKey));
   for (const [id, oldKeys] of groupOldAnswerKeys([...keys, ...Object.keys({ ...state.known, ...state.editedAt })])) {
     const converted = upgraded.get(getQuestionKey(id)) ?? null;
     changes.set(getQuestionKey(id), adoptAnswers(storage, state, { id, oldKeys, converted }));
     for (const oldKey of oldKeys) {
+      changes.set(oldKey, null);
       delete state.known[oldKey];
       delete state.editedAt[oldKey];
     }
