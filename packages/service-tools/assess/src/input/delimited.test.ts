@@ -22,6 +22,13 @@ it.each([
     [2, '5" disk', "one\ntwo", "x"],
   ],
   ["spaces around quotes", '"a", "b" \n1, "x, ""y"", ""z"""', ["a", "b"], [2, "1", 'x, "y", "z"']],
+  ["a space after the last quote", 'a,b\n1,"x" ', ["a", "b"], [2, "1", "x"]],
+  [
+    "a separator at the end of each row, and decimal commas",
+    "time;n;p99 (ms, mean)\n9:00;1;2,5;",
+    ["time", "n", "p99 (ms, mean)"],
+    [2, "9:00", "1", "2,5", ""],
+  ],
   ["a title with a stray quote", '"Shop" in May\n\na;b\n1;2', ["a", "b"], [4, "1", "2"]],
   ["a title on two lines", '"Shop,\nMay"\r\na,b\r,\n1,2', ["a", "b"], [5, "1", "2"]],
   ["a declared separator", '"sep=;"\na,b;c\n1,2;3', ["a,b", "c"], [3, "1,2", "3"]],

@@ -60,7 +60,9 @@ const separatorLine = /^\s*"?sep=(.)"?[\s,;]*$/i;
 function detectSeparator([header = "", ...rows]: readonly string[]): string {
   const candidates = separators.map((separator) => {
     const cells = header.split(separator).length;
-    const fitting = cells === 1 ? 0 : rows.filter((row) => row.split(separator).length === cells).length;
+    // Some exporters end every row but the header with a separator.
+    const fits = (row: readonly string[]): boolean => row.length >= cells && row.slice(cells).every(isBlank);
+    const fitting = cells === 1 ? 0 : rows.filter((row) => fits(row.split(separator))).length;
     return { separator, cells, fitting };
   });
   return candidates.toSorted((a, b) => b.fitting - a.fitting || b.cells - a.cells)[0]!.separator;
@@ -110,7 +112,8 @@ const countLineBreaks = (text: string): number => (text.includes("\n") ? text.sp
 function parseRows(text: string, separator: string, { path, line: firstLine }: FileLocation): Table["rows"] {
   // Papa Parse only takes a quote as the first character of a cell, but people write `a, "b"`.
   const unpadded = text.includes(' "') ? text.replaceAll(matchQuotedCells(escapeRegExp(separator)), "$1$2") : text;
-  const { data, errors } = Papa.parse<string[]>(unpadded, { delimiter: separator, newline: "\n" });
+  // It also only allows spaces after a closing quote if a separator or a line break follows.
+  const { data, errors } = Papa.parse<string[]>(`${unpadded}\n`, { delimiter: separator, newline: "\n" });
   const rows: { line: number; cells: readonly string[] }[] = [];
   const hasQuotes = text.includes('"');
   let line = firstLine;
