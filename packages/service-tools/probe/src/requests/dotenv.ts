@@ -3,7 +3,6 @@ import { UserError } from "@fieldbook/kernel";
 import { expand } from "dotenv-expand";
 import type { Variables } from "../types.ts";
 
-/** Node's parser would take a byte order mark as part of the first name. */
 export const parseDotenv = (text: string): Variables => util.parseEnv(text) as Variables;
 
 /** Stands for a dollar sign that dotenv-expand must leave alone. Decoded text never contains a lone surrogate. */
