@@ -1,3 +1,4 @@
+import { lookup } from "mime-types";
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Chapter } from "../chapter.ts";
@@ -17,6 +18,9 @@ export interface Recipe extends CodeMeta {
   readonly block: string;
 }
 
+/** A browser would run the scripts in an HTML, SVG, or XML file on the site's origin, so it's published as plain text. */
+const toPublishedName = (file: string): string => (/html|xml|xsl/.test(lookup(file) || "") ? `${file}.txt` : file);
+
 /** Returns a chapter's recipes in order. */
 export const listRecipes = ({ id, blocks }: Pick<Chapter, "id" | "blocks">): readonly Recipe[] =>
   blocks.flatMap((block, index) => {
@@ -24,7 +28,7 @@ export const listRecipes = ({ id, blocks }: Pick<Chapter, "id" | "blocks">): rea
     const { file = "", ...meta } = parseCodeMeta(block.content);
     const previous = blocks[index - 1];
     const isDescribed = previous?.kind === "paragraph" && previous.content.data?.recipe === "description";
-    const [url, text] = [`/recipes/${id}/${file}`, `${block.content.value}\n`];
+    const [url, text] = [`/recipes/${id}/${toPublishedName(file)}`, `${block.content.value}\n`];
     return [{ ...meta, file, url, description: isDescribed ? previous.text : "", text, block: block.id }];
   });
 
