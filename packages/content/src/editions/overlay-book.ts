@@ -132,11 +132,10 @@ function overlayPages(
     parts = changed.parts;
     overrides.push(changed.override);
   }
-  const unpublished = new Set(
-    (plan.blocks ?? [])
-      .map(getTargetPage)
-      .filter((id) => reader.unpublished.files.has(`pages/${id}.md`) && findPartByPage(parts, id) === undefined),
-  );
+  const isLeftOut = (id: string): boolean =>
+    reader.unpublished.findStandIn(dir, `pages/${id}.md`) !== undefined ||
+    (reader.unpublished.files.has(`pages/${id}.md`) && findPartByPage(parts, id) === undefined);
+  const unpublished = new Set((plan.blocks ?? []).map(getTargetPage).filter(isLeftOut));
   parts = addPlaceholders(parts, unpublished, context).map((part) => ({
     ...part,
     pages: part.pages.map(({ draft, text }) => ({
@@ -185,7 +184,7 @@ function overlayPage(
   };
   const readPage = (override: Override): DraftPage => {
     const file = `pages/${id}.md`;
-    const text = dir.readToHash(file);
+    const text = reader.unpublished.findStandIn(dir, file) ?? dir.readToHash(file);
     const draft = forwardMergedAnchors(reader.draft(dir, file, id, vocabulary), vocabulary);
     const problem = findContentError(() => buildChapter(draft, vocabulary));
     if (problem !== undefined) reader.warnings.push(problem);

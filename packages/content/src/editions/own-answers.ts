@@ -135,7 +135,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const draft = reader.draftAnswer(dir, file, "page" in replaced ? replaced.page : replaced.section, vocabulary, merge);
   if (draft.body.length === 0) return [];
   const path = dir.resolvePath(file);
-  const text = dir.read(file);
+  const text = reader.unpublished.findStandIn(dir, file) ?? dir.read(file);
   const pin = readBasedOn(text);
   const current = page && ignoreNewTitles(pinAnswer([page.heading, ...page.body]), pin, [page.heading]);
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);

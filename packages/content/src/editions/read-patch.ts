@@ -28,7 +28,7 @@ import { findReleasedHeading, listRewordedSplits } from "./released-book.ts";
 import { isTakenFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
 
 export interface PatchContext extends OwnAnswerContext {
-  /** The IDs of the chapters that are left out as drafts, along with their passages. */
+  /** The IDs of the chapters whose text isn't published, such as drafts. Their passages are left out too. */
   readonly unpublished: ReadonlySet<string>;
   readonly warnings: ContentError[];
 }

@@ -139,7 +139,7 @@ export class PageReader {
 
   #parse(dir: EditionDir, file: string, chapterId: string, vocabulary: Vocabulary) {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
-    const original = dir.readToHash(file);
+    const original = this.unpublished.findStandIn(dir, file) ?? dir.readToHash(file);
     const { frontMatter, facts, body } = splitPage(original, source);
     const visible = removeHiddenText(body);
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);

@@ -6,6 +6,7 @@ import {
   catchErrorMessage,
   editBase,
   findChapter,
+  listBlockTexts,
   paths,
   pin,
   useEdition,
@@ -88,12 +89,31 @@ it("still builds without an undecodable chapter, answer, or table of contents, a
   const snapshots = readdirSync(join(paths.dir, "base"));
   expect(snapshots).toHaveLength(2);
   for (const file of files) writeBytes(file, toLatin1(String(readBytes(file))));
-  pin();
+  expect(catchErrorMessage(pin)).toMatch("ours/answers/how-many.md:");
   const book = assemble();
   expect(book.warnings.map(({ path }) => path).toSorted()).toEqual(files.map((file) => `ours/${file}`).toSorted());
-  expect([findChapter(book, "operate/ours"), book.overrides]).toEqual([undefined, []]);
-  expect(JSON.stringify(book.parts)).not.toContain("Secret");
+  expect(findChapter(book, "operate/ours")).toBeUndefined();
+  expect(JSON.stringify([book.parts, book.overrides])).not.toContain("Secret");
   expect(readdirSync(join(paths.dir, "base"))).toEqual(snapshots);
+});
+
+it("shows a notice instead of the advice that an undecodable file replaces", () => {
+  const blocks = 'blocks: [{ after: "physics/reads#ours", text: Secret, why: w }]';
+  writeEdition(`pages: [{ replace: physics/reads, why: w }]\n${blocks}`);
+  for (const file of ["pages/physics/reads.md", "answers/how-many.md"]) writeBytes(file, toLatin1("Café."));
+  expect(listBlockTexts("physics/reads")).toEqual([expect.stringContaining("its own version of this chapter")]);
+  expect(listBlockTexts("operate/series")).toContainEqual(expect.stringContaining("its own version of this answer"));
+  expect(listBlockTexts("operate/series")).not.toContain("Three.");
+});
+
+it("shows the original if an undecodable replacement is a draft, and keeps its snapshot", () => {
+  const file = "answers/how-many.md";
+  writeEdition("", { [file]: "Café." });
+  pin();
+  writeBytes(file, toLatin1(String(readBytes(file)).replace("---\n", "---\ndraft: true\n")));
+  pin();
+  expect(readdirSync(join(paths.dir, "base"))).toHaveLength(1);
+  expect(listBlockTexts("operate/series")).toContain("Three.");
 });
 
 it.each(["edition.yaml", "answers/how-many.md"])("pins nothing if it would have to edit a UTF-16 %s", (file) => {

@@ -97,12 +97,17 @@ export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | 
 
 export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
 
+const formatStandIn = (kind: "answer" | "chapter"): string =>
+  `This edition has its own version of this ${kind}, but it can't be shown until a file is saved as UTF-8. Tell the edition's owner.\n`;
+
 /** The pages and answers that an edition and its bases leave out. */
 export class UnpublishedFiles {
   /** Paths in their editions. */
   readonly files = new Set<string>();
   /** The paths, for messages, of those that are marked as drafts. */
   readonly drafts = new Set<string>();
+  /** The Markdown that's published instead of an undecodable replacement, by path. */
+  readonly #standIns = new Map<string, string>();
   readonly #warnings: ContentError[];
 
   /** @param warnings The edition's list, which this adds to. */
@@ -110,8 +115,14 @@ export class UnpublishedFiles {
     this.#warnings = warnings;
   }
 
+  /** Returns the notice to publish instead of a file's text, if `leaveOut` kept the file but it can't be read. */
+  findStandIn(dir: EditionDir, file: string): string | undefined {
+    return this.#standIns.get(dir.resolvePath(file));
+  }
+
   /**
-   * Returns whether a file is left out, and records it if so.
+   * Returns whether a file is left out, and records it if so. An undecodable replacement keeps its place, because the
+   * edition has to build, and the original has advice that the team rejected.
    *
    * @param replaces The kind of text that readers would get from the base instead.
    * @throws ContentError if it's private and replaces something, because readers would get advice that the team rejected
@@ -120,16 +131,18 @@ export class UnpublishedFiles {
     const privacy = findPrivacy(dir, file);
     if (privacy === undefined) return false;
     const path = dir.resolvePath(file);
+    if (privacy instanceof UndecodableFileError) {
+      const hasStandIn = replaces !== undefined && !readFileSettings(dir.scan(file)).some(isDraftSetting);
+      const effect = hasStandIn ? `isn't published, and the ${replaces} only has a notice` : "isn't published";
+      const problem = `${privacy.problem} As a result, ${privacy.path === path ? "it" : file} ${effect}.`;
+      this.#warnings.push(new ContentError(privacy, problem, privacy.hint));
+      if (hasStandIn) this.#standIns.set(path, formatStandIn(replaces));
+      else this.files.add(file);
+      return !hasStandIn;
+    }
     this.files.add(file);
     if (privacy === "draft") {
       this.drafts.add(path);
-      return true;
-    }
-    if (privacy instanceof UndecodableFileError) {
-      const effect =
-        replaces === undefined ? "isn't published" : `isn't published, and readers get the original ${replaces}`;
-      const problem = `${privacy.problem} As a result, ${privacy.path === path ? "it" : file} ${effect}.`;
-      this.#warnings.push(new ContentError(privacy, problem, privacy.hint));
       return true;
     }
     const { cause, fix, line } = privacy;
