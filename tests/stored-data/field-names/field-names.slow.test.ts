@@ -1,7 +1,7 @@
 // Files with the field names that 0.10.0 read and wrote. Its commands wrote the JSON files, the pin, and `base/`.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { computeFingerprint, readDrill } from "@fieldbook/drills";
+import { computeFingerprint, readDrill, shuffle } from "@fieldbook/drills";
 import type { StoredOutcomes } from "@fieldbook/drills";
 import { readEvidence } from "@fieldbook/lab/node";
 import { describe, expect, it } from "vitest";
@@ -62,6 +62,22 @@ describe("a drill", () => {
 
   it("uses `order` if it also has `evening`", () => {
     expect(readDrill(`${text}order: 5\n`, "shop.drill.yaml").order).toBe(5);
+  });
+
+  it("lists its actions and answers in the order that 0.10.0 did", () => {
+    const { actions, question } = readDrill(text, "shop.drill.yaml");
+    const listChoices = (attempt: number): string =>
+      [
+        ...shuffle(actions, attempt).map(({ id }) => id),
+        ...shuffle(question.answers, attempt).map((answer) => answer.text),
+      ].join(" ");
+    expect([0, 1, 3, 4, 5].map(listChoices)).toEqual([
+      "pray clean move Dust Rain",
+      "clean move pray Rain Dust",
+      "clean pray move Dust Rain",
+      "pray move clean Rain Dust",
+      "pray clean move Rain Dust",
+    ]);
   });
 
   it("still matches its stored outcomes", () => {
