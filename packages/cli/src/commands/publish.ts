@@ -11,7 +11,7 @@ import { installSkipped } from "./install-skipped.ts";
 import { publishSite, readPublicUrl, withFreshBuild } from "./publish-site.ts";
 
 /** Loaded on demand so that other commands don't import the browser driver. */
-const loadExport = () => import("@fieldbook/publish");
+const loadPublish = () => import("@fieldbook/publish");
 
 /** The output formats and their help text. */
 const kinds = {
@@ -102,7 +102,7 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
     shortBookPdf,
     summaryPdf,
     whyNoChromium,
-  } = await loadExport();
+  } = await loadPublish();
   if (kind === "zip") {
     return writeFile(output, await withFreshBuild(edition, offlineZip), force);
   }
@@ -125,5 +125,5 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
 
 async function readBook(edition: string | undefined) {
   (await import("@fieldbook/site/static")).useShippedResults();
-  return (await loadExport()).readSiteBook(edition ?? "");
+  return (await loadPublish()).readSiteBook(edition ?? "");
 }

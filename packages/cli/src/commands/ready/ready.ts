@@ -65,19 +65,19 @@ async function report(
   exitStatus: ExitStatus,
   environment: Environment,
 ): Promise<void> {
-  const operate = await import("@fieldbook/assess");
+  const assess = await import("@fieldbook/assess");
   if ([options.explain, options.json, options.markdown, options.oscal].filter(Boolean).length > 1) {
     throw new UserError("Choose one of --explain, --json, --markdown, and --oscal.");
   }
   const soonDays = parseInteger("--soon", options.soon, 0, 3650);
-  const now = options.today === undefined ? Date.now() : operate.parseTimestamp(options.today);
+  const now = options.today === undefined ? Date.now() : assess.parseTimestamp(options.today);
   if (now === undefined) throw new UserError(`--today takes a date such as 2026-12-03; got "${options.today ?? ""}".`);
   const dir = await findDir(options.folder);
   const { readHandbook } = await import("./read-handbook.ts");
   const { items, handbook } = await readHandbook(await loadLocalEdition(environment));
   const today = options.today === undefined ? now : undefined;
-  const { declaration, evidence, unlisted, skipped, input } = operate.readReadinessDir(dir, items, handbook, today);
-  const all = operate.checkServices(declaration, evidence, now);
+  const { declaration, evidence, unlisted, skipped, input } = assess.readReadinessDir(dir, items, handbook, today);
+  const all = assess.checkServices(declaration, evidence, now);
   const serviceNames = all.map(({ service }) => service);
   const names = new Set(requested.map((name) => name.toLowerCase()));
   const missing = requested.find(
@@ -96,10 +96,10 @@ async function report(
     skipped,
     input,
   };
-  if (options.json === true) terminal.out(operate.formatJsonReport(result));
-  else if (options.oscal === true) terminal.out(operate.formatOscal(result));
-  else if (options.markdown === true) terminal.out(operate.formatMarkdownReport(result));
-  else terminal.out(options.explain === true ? operate.formatExplanation(result) : operate.formatTextReport(result));
+  if (options.json === true) terminal.out(assess.formatJsonReport(result));
+  else if (options.oscal === true) terminal.out(assess.formatOscal(result));
+  else if (options.markdown === true) terminal.out(assess.formatMarkdownReport(result));
+  else terminal.out(options.explain === true ? assess.formatExplanation(result) : assess.formatTextReport(result));
   const { decideReadiness } = await import("@fieldbook/assess");
   exitStatus.code = toExitCode(decideReadiness(services));
 }

@@ -38,8 +38,8 @@ export async function runBacktest(
   terminal: Terminal,
   status: ExitStatus,
 ): Promise<void> {
-  const operate = await import("@fieldbook/assess");
-  const { readMetricsHistory, readKnownIncidents, replay, findUnmatchedServices } = operate;
+  const assess = await import("@fieldbook/assess");
+  const { readMetricsHistory, readKnownIncidents, replay, findUnmatchedServices } = assess;
   const numbers = parseNumberKind(options.numbers);
   if (options.history === undefined) {
     throw new UserError(
@@ -51,9 +51,9 @@ export async function runBacktest(
   const texts = readTextFiles(files);
   const warnings = new Set<string>();
   const warn = (warning: string): void => void warnings.add(warning);
-  const allGroups = operate.readAlertRules(texts, warn);
+  const allGroups = assess.readAlertRules(texts, warn);
   const hasAlerts = allGroups.some(({ rules }) => rules.some(({ kind }) => kind === "alert"));
-  const selection = await selectChecks(operate.readObjectives(texts, hasAlerts, warn), allGroups, options);
+  const selection = await selectChecks(assess.readObjectives(texts, hasAlerts, warn), allGroups, options);
   const { objectives: selected, groups } = selection;
   if (selected.length === 0 && groups.length > 0 && options.objective !== undefined) {
     throw new UserError("Alerting rules have their own thresholds. Remove --objective.");
@@ -75,11 +75,11 @@ export async function runBacktest(
   const names = readServiceAliases(options.serviceNames);
   const { series, skipped } = history;
   const settings = { incidents, names, numbers, release, skipped, goodValues: options.notFailure };
-  const replays = replay(selected, operate.keepFiniteSamples(series), settings);
+  const replays = replay(selected, assess.keepFiniteSamples(series), settings);
   if (groups.length > 0 && series.length === 0) {
     throw new UserError(["The history has no usable series.", ...history.warnings].join(" "));
   }
-  const rules = groups.length === 0 ? undefined : operate.replayRules(groups, series, settings);
+  const rules = groups.length === 0 ? undefined : assess.replayRules(groups, series, settings);
   const backtest = { series, objectives: selected.flat(), replays, groups, incidents: incidents ?? [], numbers };
   input.unshift(...history.input, ...accountForSeries(backtest, skipped));
   assertResolved(input, options, [
@@ -87,7 +87,7 @@ export async function runBacktest(
     "Metrics need all their failures in errors, and incidents need resolved_at.",
   ]);
   if (options.notSummed !== true) assertNotSummed(listCounters(backtest));
-  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest)];
+  const notes = [...warnings, ...history.warnings, ...assess.collectHistoryWarnings(backtest)];
   const { verdict, summary } = judgeBacktest(replays, rules, selection.skipped);
   const results = { replays, rules, skipped: selection.skipped, input, warnings: notes, verdict, summary };
   terminal.out(options.json === true ? formatJson(results) : formatText(results, release));

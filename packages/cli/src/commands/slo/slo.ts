@@ -90,10 +90,10 @@ async function writeCheck(
   if (output === undefined || history === undefined) {
     throw new UserError("--check needs the rules in a file (-o rules.yaml) and metrics (--history FILE).");
   }
-  const [slo, operate] = await Promise.all([import("@fieldbook/slo"), import("@fieldbook/assess")]);
-  const metrics = operate.readMetricsHistory(history.flatMap((path) => resolveHistoryFiles(path, thousands)));
+  const [slo, assess] = await Promise.all([import("@fieldbook/slo"), import("@fieldbook/assess")]);
+  const metrics = assess.readMetricsHistory(history.flatMap((path) => resolveHistoryFiles(path, thousands)));
   for (const warning of metrics.warnings) warn(warning);
-  const series = operate.keepFiniteSamples(metrics.series);
+  const series = assess.keepFiniteSamples(metrics.series);
   const release = parseRelease(options.prometheus);
   const expected = objectives.flatMap((objective) =>
     slo
