@@ -1,6 +1,5 @@
-import { capitalize } from "@fieldbook/kernel/internal";
+import { capitalize, percentile } from "@fieldbook/kernel/internal";
 import type { ServiceRun } from "@fieldbook/load";
-import { percentile } from "@fieldbook/load";
 import type { Series, TimeSeriesChart } from "../visualization.ts";
 import { computeOutcome } from "./retry-storm-outcome.ts";
 import type { RetryStormOutcome } from "./retry-storm-outcome.ts";
