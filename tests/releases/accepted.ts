@@ -15,6 +15,7 @@ interface Upgrade {
   /** Arguments to append. */
   readonly add?: readonly string[];
   readonly remove?: string;
+  readonly rename?: readonly [from: string, to: string];
   readonly cases: readonly string[];
 }
 
@@ -36,7 +37,9 @@ export function clearAccepted(): void {
 export function upgradeArguments(caseName: string, args: readonly string[]): string[] {
   const steps = upgrades.filter(({ cases }) => cases.includes(caseName));
   return [
-    ...args.filter((arg) => !steps.some(({ remove }) => remove === arg)),
+    ...args
+      .filter((arg) => !steps.some(({ remove }) => remove === arg))
+      .map((arg) => steps.find(({ rename }) => rename?.[0] === arg)?.rename?.[1] ?? arg),
     ...steps.flatMap(({ add = [] }) => add),
   ];
 }
