@@ -1,7 +1,6 @@
 /** Runs first on every page, so that the other scripts only find the reader's work in today's format. */
-import { loadItem, storeItem } from "../../shared/storage.ts";
-import { getMarkKey, watchProgress } from "../course/progress.ts";
-import { hasAnsweredAll } from "../upgrade/answered-claims.ts";
+import { watchProgress } from "../course/progress.ts";
+import { markDoneIfAnswered } from "../upgrade/answered-claims.ts";
 import { upgradeStorage } from "./upgrade-storage.ts";
 
 try {
@@ -14,7 +13,7 @@ try {
 // Only a page knows each chapter's claims. The answers can also arrive later, from a file or an account.
 watchProgress(() => {
   for (const item of document.querySelectorAll<HTMLElement>("[data-claims]")) {
-    const key = getMarkKey(item.closest<HTMLElement>("[data-step]")?.dataset["step"] ?? "");
-    if (loadItem(key) === undefined && hasAnsweredAll(item.dataset["claims"]!.split(" "))) storeItem(key, "done");
+    const step = item.closest<HTMLElement>("[data-step]")?.dataset["step"] ?? "";
+    markDoneIfAnswered(step, item.dataset["claims"]!.split(" "));
   }
 });

@@ -1,8 +1,14 @@
 /** The oldest progress has no marks. A chapter was finished once the reader had answered or skipped all of its claims. */
-import { loadItem } from "../../shared/storage.ts";
+import { loadItem, storeItem } from "../../shared/storage.ts";
+import { getMarkKey } from "../course/progress.ts";
 
 /** Prefixes of the keys that record a guess or a skipped question. The claim's ID follows. */
 export const answeredClaimPrefixes = ["fieldbook-guess:claim-", "fieldbook-read:claim-"];
 
-export const hasAnsweredAll = (claims: readonly string[]): boolean =>
-  claims.every((claim) => answeredClaimPrefixes.some((prefix) => loadItem(prefix + claim) !== undefined));
+const isAnswered = (claim: string): boolean =>
+  answeredClaimPrefixes.some((prefix) => loadItem(prefix + claim) !== undefined);
+
+/** Marks a chapter as done if all of its claims were answered, unless the reader has unchecked it since. */
+export function markDoneIfAnswered(step: string, claims: readonly string[]): void {
+  if (loadItem(getMarkKey(step)) === undefined && claims.every(isAnswered)) storeItem(getMarkKey(step), "done");
+}
