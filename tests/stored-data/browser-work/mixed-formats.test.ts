@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { answer, readAnswers } from "../../../packages/site/src/features/account/answers.fixture.ts";
-import { createState, fingerprint, storeState } from "../../../packages/site/src/features/account/sync-state.ts";
+import {
+  createState,
+  fingerprint,
+  loadState,
+  storeState,
+} from "../../../packages/site/src/features/account/sync-state.ts";
 import {
   createAccount,
   createBrowser,
@@ -89,6 +94,21 @@ it("keeps the first answer if a tab that was open during the upgrade asks the qu
   storage.setItem(oldKey, "1 1");
   upgradeStorage(storage);
   expect(readAnswers({ storage })).toBe("0 1");
+});
+
+it("doesn't undo a reset when a tab that was open during the upgrade fetches the old answers again", async () => {
+  const account = createAccount();
+  const version = { changedAt: 7, lineage: "a:1" };
+  account.items.set(oldKey, { key: oldKey, value: "0 1", ...version });
+  const browser = createBrowser(account);
+  await browser.sync();
+  browser.edit(getQuestionKey("a"), null);
+  const state = loadState(browser.storage);
+  state.known[oldKey] = { ...version, fingerprint: fingerprint("0 1") };
+  storeState(browser.storage, state);
+  browser.storage.setItem(oldKey, "0 1");
+  await browser.sync();
+  expect([readAnswers(browser), browser.unsaved()]).toEqual([undefined, []]);
 });
 
 it("follows a reset that another browser made before its upgrade", async () => {

@@ -27,6 +27,22 @@ it("ignores the repository of a hook that started the command", async () => {
   expect(await text(startGit(dir, ["show", "HEAD:a.md"]).stdout)).toBe("ours");
 });
 
+it.each([
+  ["GIT_WORK_TREE", "."],
+  ["GIT_INDEX_FILE", ".git/index"],
+  ["GIT_COMMON_DIR", ".git"],
+  ["GIT_OBJECT_DIRECTORY", ".git/objects"],
+])("leaves the repository in a hook's %s unchanged", (name, path) => {
+  const [dir, other] = [createRepository("ours"), createRepository("theirs")];
+  const describeOther = () => [queryGit(other, "status", "--porcelain"), queryGit(other, "count-objects")];
+  const before = describeOther();
+  setVariable(name, join(other, path));
+  writeFileSync(join(dir, "a.md"), "edited");
+  requireGit(dir, [...settings, "commit", "--all", "-m", "Edit the page"]);
+  vi.unstubAllEnvs();
+  expect([queryGit(dir, "show", "HEAD:a.md"), describeOther()]).toEqual(["edited", before]);
+});
+
 it("doesn't run a repository's hooks or file monitor", () => {
   const dir = createRepository("text");
   const [hook, marker] = [join(dir, "pre-commit"), join(dir, "ran")];

@@ -103,7 +103,7 @@ describeEachStore(
       const store = await stores.open();
       await backUp(store, join(dir, "empty"));
       expect(readdirSync(dir).toSorted()).toEqual(["empty", journalFile]);
-      expect(statSync(join(dir, journalFile)).mode & 0o777).toBe(0o600);
+      for (const name of ["empty", journalFile]) expect(statSync(join(dir, name)).mode & 0o777).toBe(0o600);
       await expect(backUp(store, join(dir, journalFile))).rejects.toThrow("reserved for the journal");
     });
 

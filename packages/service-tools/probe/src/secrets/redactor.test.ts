@@ -152,3 +152,14 @@ it("finds .env files above and below the project, and those that a command names
   );
   expect(new Set(values)).toEqual(new Set([...found, "in line"]));
 });
+
+it.each([
+  ["UTF-16", Buffer.from("\uFEFFFIELDBOOK_KEY=secret\r\n", "utf16le")],
+  ["UTF-16 without a mark", Buffer.from("FIELDBOOK_KEY=secret\r\n", "utf16le")],
+  ["Latin-1", Buffer.from("# Café\nFIELDBOOK_KEY=secret\n", "latin1")],
+])("finds the settings in a file in %s", (_, bytes) => {
+  const root = mkdtempSync(join(tmpdir(), "settings-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  writeFileSync(join(root, ".env"), bytes);
+  expect(findSettings(root, [], [])).toContainEqual(["FIELDBOOK_KEY", "secret"]);
+});
