@@ -162,8 +162,8 @@ describe.each(releases)("work from %s", (release) => {
     const interrupted: Record<string, string>[] = [];
     for (const method of ["setItem", "removeItem"] as const) {
       const write = storage[method].bind(storage);
-      storage[method] = (key: string, value = "") => {
-        write(key, value);
+      storage[method] = (key: string, value?: string) => {
+        write(key, value!);
         interrupted.push(readAll(storage));
       };
     }

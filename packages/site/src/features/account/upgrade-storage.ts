@@ -84,7 +84,7 @@ function planChanges(storage: Storage, state: SyncState): ReadonlyMap<string, st
     // Beside converted answers, an undated one can only have come later.
     return time || (storage.getItem(getQuestionKey(id)) === null ? 0 : Date.now());
   });
-  const changes = new Map([...upgraded].filter(([key]) => key === decisionsKey));
+  const changes = new Map<string, string | null>([...upgraded].filter(([key]) => key === decisionsKey));
   for (const [id, oldKeys] of groupOldAnswerKeys([...keys, ...Object.keys({ ...state.known, ...state.editedAt })])) {
     const converted = upgraded.get(getQuestionKey(id)) ?? null;
     changes.set(getQuestionKey(id), adoptAnswers(storage, state, { id, oldKeys, converted }));
