@@ -115,6 +115,7 @@ describe("a violation is detected", () => {
       "packages/simulation/lab/src/a.ts",
       'import { prove } from "./node/prove.ts";\n',
     ],
+    ["simulation code is deterministic", "packages/base/kernel/src/a.ts", 'import { cpus } from "node:os";\n'],
     ["simulation code is deterministic", "book/a.ts", 'import { prove } from "@fieldbook/lab/node";\n'],
     ["nothing is left unfinished", "docs/a.md", `Now ${joinParts("TO", "DO")}: write this.\n`],
     ["nothing is left unfinished", "packages/site/src/a.ts", `const a = b as ${joinParts("a", "ny")};\n`],

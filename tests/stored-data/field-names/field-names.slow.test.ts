@@ -37,6 +37,15 @@ describe("evidence", () => {
     );
   });
 
+  it("keeps its figure and its proof if they're in the claim's own file, as in the first format", () => {
+    const [dir, id] = [join(import.meta.dirname, "testdata", "self-contained"), "a-log-whose-hashes-fit-can-be-forged"];
+    const converted = JSON.stringify(readEvidence(dir, id));
+    expect(converted).not.toContain('"says"');
+    const { seal: _, ...stored } = JSON.parse(readFileSync(join(dir, `${id}.json`), "utf8")) as { seal: string };
+    expect(stored).toHaveProperty("figure.shown");
+    expect(JSON.parse(converted.replaceAll(/"(description|message)":/g, '"says":'))).toEqual(stored);
+  });
+
   it("is still rejected if it was edited", () => {
     writeTempFile("edited/_proofs.json", read("evidence/_proofs.json"));
     const text = read("evidence/more-nodes-less-done.json").replace('"says": "', '"says": "Maybe. ');

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readCounterexample } from "@fieldbook/engine";
 import { parseSavedTest } from "@fieldbook/host";
-import { engineIdentity } from "@fieldbook/lab/node";
+import { engineIdentity, readShard } from "@fieldbook/lab/node";
 import { assert, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../../packages/cli/src/fieldbook.fixture.ts";
 import { replayRun } from "../../../packages/server/src/counterexamples/replay-run.ts";
@@ -50,6 +50,11 @@ it("replays a saved test with the trace hash that 0.10.0 printed", async () => {
   const text = read("test-run.json").replace('"./node.mjs"', JSON.stringify(locate("node.mjs")));
   const { code, out } = await runFieldbook("replay", writeTempFile("test-run.json", text), "--json");
   expect([code, JSON.parse(out)]).toMatchObject([1, { trace: "fce2afcba377d498" }]);
+});
+
+it("keeps the message of a shard's first run without a verdict", () => {
+  const shard = { ...(JSON.parse(read("shard-1.json")) as object), firstUnknown: { seed: 7, says: "It timed out." } };
+  expect(readShard("shard.json", JSON.stringify(shard)).firstUnknown).toEqual({ seed: 7, message: "It timed out." });
 });
 
 it("merges campaign shards, and keeps their messages", async () => {

@@ -16,3 +16,8 @@ it("rejects the old name in a run's verdict", () => {
     'the verdict on "safe" uses the old name `says`. Rename it to `message`.',
   );
 });
+
+it("rejects the old name in a figure", () => {
+  const experiment = define({ picture: () => ({ kind: "time-series", says: "Old" }) });
+  expect(() => experiment.picture({}, 1)).toThrow("its figure uses the old name `says`. Rename it to `description`.");
+});

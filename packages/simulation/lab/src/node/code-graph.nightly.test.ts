@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { experiments } from "../experiments/index.ts";
 import { CodeGraph } from "./code-graph.ts";
 import { engineIdentity, experimentIdentities } from "./engine-identity.ts";
@@ -106,6 +106,20 @@ describe("an experiment's digest", () => {
       expect(getIdentity(id).digest, id).not.toBe(fullEngine.digest);
     }
     expect(getIdentity("third-party-experiment").digest).toBe(fullEngine.digest);
+  });
+
+  it.each([
+    ["judge.ts", true],
+    ["campaign.ts", true],
+    ["experiments/quorum-register.ts", false],
+  ])("depends on the code in %s: %s", (file, isCovered) => {
+    const before = experimentIdentities()("retry-storm").digest;
+    const edited = join(packages, "simulation/lab/src", file);
+    const read = vi
+      .spyOn(CodeGraph.prototype, "text")
+      .mockImplementation((path) => readFileSync(path, "utf8") + (path === edited ? "\nedited();" : ""));
+    onTestFinished(() => read.mockRestore());
+    expect(experimentIdentities()("retry-storm").digest !== before).toBe(isCovered);
   });
 
   it("covers its own system and no others", () => {
