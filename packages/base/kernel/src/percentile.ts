@@ -6,7 +6,9 @@
  * @param percent From 0, the minimum, to 100, the maximum.
  */
 export function percentile(ascending: ArrayLike<number>, percent: number): number | undefined {
-  return ascending[Math.max(0, Math.ceil((percent / 100) * ascending.length) - 1)];
+  // In floating point, 99.9% of 1,000 is just over 999, which would round up to the maximum.
+  const partsPerMillion = Math.round(percent * 10_000);
+  return ascending[Math.max(0, Math.ceil((partsPerMillion * ascending.length) / 1_000_000) - 1)];
 }
 
 /** Like `percentile`, for values in any order. */
