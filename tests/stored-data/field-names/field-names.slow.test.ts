@@ -21,7 +21,11 @@ describe("evidence", () => {
     const converted = JSON.stringify({ claim, description, sides, figure: figure?.shown });
     expect(converted).not.toContain('"says"');
     const stored: unknown = JSON.parse(read(`${dir}/${id}.json`));
-    expect(JSON.parse(converted.replaceAll(/"(description|message)":/g, '"says":'))).toEqual(stored);
+    expect(
+      JSON.parse(
+        converted.replaceAll(/"(description|message)":/g, '"says":').replace('"visualization":', '"picture":'),
+      ),
+    ).toEqual(stored);
   });
 
   it("has a message for each result, and a description for each figure", () => {
@@ -32,7 +36,7 @@ describe("evidence", () => {
       figure: { shown: { result: { verdicts: { nearIdeal: { message: text } } } } },
     });
     expect(readEvidence(locate("evidence"), "more-nodes-less-done")).toHaveProperty(
-      "figure.shown.drawing.picture.description",
+      "figure.shown.drawing.visualization.description",
       text,
     );
   });

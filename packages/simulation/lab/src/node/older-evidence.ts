@@ -20,11 +20,16 @@ export function splitSelfContained(data: unknown) {
   };
 }
 
-/** Renames `says`, which was the `message` of a side or a verdict, and the `description` of a claim or a figure. */
+/**
+ * Renames `says`, which was the `message` of a side or a verdict, and the `description` of a claim or a figure. In the
+ * same files, a drawing's `visualization` was its `picture`.
+ */
 export const upgradeResult = (result: unknown): unknown =>
   "says" in (Object(result) as object) ? JSON.parse(JSON.stringify(result), upgradeValue) : result;
 
-function upgradeValue(_key: string, value: unknown): unknown {
-  if (typeof value !== "object" || value === null || !("says" in value)) return value;
+function upgradeValue(key: string, value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (key === "drawing") return renameFields(value, { picture: "visualization" });
+  if (!("says" in value)) return value;
   return renameFields(value, { says: "met" in value || "verdict" in value ? "message" : "description" });
 }
