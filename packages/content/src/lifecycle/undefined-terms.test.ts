@@ -16,7 +16,7 @@ it("finds nothing if a term's first use links to the glossary", () => {
 
 it("reports an unlinked first use with its location", () => {
   expect(undefinedTerms(makeBook(unlinked))).toMatchObject([
-    { place: { path: "book/operate/series.md", line: 11 }, term: { key: "availability" } },
+    { location: { path: "book/operate/series.md", line: 11 }, term: { key: "availability" } },
   ]);
 });
 

@@ -1,5 +1,5 @@
 /** Runs first on every page, so that the other scripts only find the reader's work in today's format. */
-import { watchProgress } from "../course/progress.ts";
+import { getMarkKey, watchProgress } from "../course/progress.ts";
 import { markDoneIfAnswered } from "../upgrade/answered-claims.ts";
 import { upgradeStorage } from "./upgrade-storage.ts";
 
@@ -14,6 +14,6 @@ try {
 watchProgress(() => {
   for (const item of document.querySelectorAll<HTMLElement>("[data-claims]")) {
     const step = item.closest<HTMLElement>("[data-step]")?.dataset["step"] ?? "";
-    markDoneIfAnswered(step, item.dataset["claims"]!.split(" "));
+    markDoneIfAnswered(getMarkKey(step), item.dataset["claims"]!.split(" "));
   }
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
 import { exportProgress, importProgress, resetProgress } from "./progress-file.ts";
-import { isDone, findNextStep, setDone } from "./progress.ts";
+import { isDone, findNextStep, getMarkKey, setDone } from "./progress.ts";
 import { markDoneIfAnswered } from "../upgrade/answered-claims.ts";
 import { buildMeter, formatMinutes } from "./resume-data.ts";
 
@@ -33,15 +33,15 @@ const legacyProgress = {
 describe("progress", () => {
   it("counts progress saved before the course existed", () => {
     useStorage(createMemoryStorage(legacyProgress));
-    markDoneIfAnswered("chapter:a/one", ["first", "second"]);
-    markDoneIfAnswered("chapter:a/two", ["first", "third"]);
+    markDoneIfAnswered(getMarkKey("chapter:a/one"), ["first", "second"]);
+    markDoneIfAnswered(getMarkKey("chapter:a/two"), ["first", "third"]);
     expect(listDoneSteps()).toEqual(["chapter:a/one", "exercise:pay", "drill:outage"]);
   });
 
   it("lets the reader uncheck any step", () => {
     useStorage(createMemoryStorage(legacyProgress));
     for (const { key } of steps) setDone(key, false);
-    markDoneIfAnswered("chapter:a/one", ["first", "second"]);
+    markDoneIfAnswered(getMarkKey("chapter:a/one"), ["first", "second"]);
     expect(listDoneSteps()).toEqual([]);
   });
 
