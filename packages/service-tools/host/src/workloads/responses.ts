@@ -1,6 +1,8 @@
 import { showValue } from "@fieldbook/check";
 import type { Value } from "@fieldbook/check";
 import type { Completion, Property } from "@fieldbook/engine";
+import { UserError } from "@fieldbook/kernel";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import { nodeOf } from "../workload.ts";
 import type { AnyBody, TestSettings } from "../workload.ts";
 
@@ -46,6 +48,8 @@ const truncate = (text: string): string => (text.length > maxQuoteLength ? `${te
  * readAnswer({ type: "read_ok", value: 3 }, "read_ok", "value"); // { outcome: "ok", output: 3 }
  */
 export function readAnswer(reply: AnyBody, type: string, field?: string, schema: FieldSchema = anything): Completion {
+  const problem = findRenamedField(schema, { is: "description" });
+  if (problem !== undefined) throw new UserError(`The schema for "${type}" ${problem}.`);
   const { msg_id: _id, in_reply_to: _request, ...fields } = reply;
   const reportMalformed = (reason: string): Completion => ({
     outcome: "open",

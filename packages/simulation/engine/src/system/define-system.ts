@@ -1,4 +1,5 @@
 import { keyedRandom, UserError } from "@fieldbook/kernel";
+import { findRenamedField } from "@fieldbook/kernel/internal";
 import type { Body } from "../network/message.ts";
 import { createLiveNode } from "../nodes/live-node.ts";
 import type { LiveNode, Machine } from "../nodes/live-node.ts";
@@ -262,6 +263,11 @@ function runPlan<State extends object, Requests extends Body, Replies extends Bo
   seed: number,
   options: SystemRunOptions,
 ): SystemRun {
+  // Without its schedule, a failing plan could pass.
+  for (const input of [plan, options]) {
+    const problem = findRenamedField(input, { fates: "deliverySchedule" });
+    if (problem !== undefined) throw new PlanError(`The run ${problem}.`);
+  }
   const variant = applyMutant(definition, plan);
   const watched = listWatchedProperties(definition, options);
   const correct = watched.some(({ id }) => id === protocolProperty)

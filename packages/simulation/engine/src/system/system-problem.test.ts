@@ -195,3 +195,11 @@ it.each<[subject: string, check: object]>([
     );
   }
 });
+
+it("rejects the old name of a delivery schedule, in a plan or in the options", () => {
+  const system = defineSystem(definition);
+  const plan = system.plan({}, 1);
+  const problem = "uses the old name `fates`. Rename it to `deliverySchedule`.";
+  expect(() => system.run({ ...plan, fates: new Map() } as never, 1)).toThrow(problem);
+  expect(() => system.run(plan, 1, { fates: true } as never)).toThrow(problem);
+});
