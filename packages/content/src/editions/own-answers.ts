@@ -135,8 +135,10 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const draft = reader.draftAnswer(dir, file, "page" in replaced ? replaced.page : replaced.section, vocabulary, merge);
   if (draft.body.length === 0) return [];
   const path = dir.resolvePath(file);
-  const text = reader.unpublished.findStandIn(dir, file) ?? dir.read(file);
-  const pin = readBasedOn(text);
+  const standIn = reader.unpublished.findStandIn(dir, file);
+  const text = standIn ?? dir.read(file);
+  // A pin is ASCII, so it can be read even if the rest of the file can't.
+  const pin = readBasedOn(standIn === undefined ? text : dir.scan(file));
   const current = page && ignoreNewTitles(pinAnswer([page.heading, ...page.body]), pin, [page.heading]);
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
   const nodes = toNodes(draft, replaced, baseThen);

@@ -89,7 +89,7 @@ it("still builds without an undecodable chapter, answer, or table of contents, a
   const snapshots = readdirSync(join(paths.dir, "base"));
   expect(snapshots).toHaveLength(2);
   for (const file of files) writeBytes(file, toLatin1(String(readBytes(file))));
-  expect(catchErrorMessage(pin)).toMatch("ours/answers/how-many.md:");
+  pin();
   const book = assemble();
   expect(book.warnings.map(({ path }) => path).toSorted()).toEqual(files.map((file) => `ours/${file}`).toSorted());
   expect(findChapter(book, "operate/ours")).toBeUndefined();
@@ -151,4 +151,12 @@ it("only gives Accept a UTF-8 file, with its byte order mark", () => {
     );
   expect(read("pages/a.md")).toBe("\uFEFFDrain.");
   expect(() => read("pages/b.md")).toThrow("Accept only edits UTF-8, and pages/b.md has another encoding.");
+});
+
+it("still tracks a pinned answer that can't be decoded", () => {
+  const file = "answers/how-many.md";
+  writeEdition("", { [file]: "Café." });
+  pin();
+  writeBytes(file, toLatin1(String(readBytes(file))));
+  expect(assemble().overrides).toMatchObject([{ file, state: "fits" }]);
 });

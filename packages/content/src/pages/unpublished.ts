@@ -98,7 +98,7 @@ export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | 
 export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
 
 const formatStandIn = (kind: "answer" | "chapter"): string =>
-  `This edition has its own version of this ${kind}, but it can't be shown until a file is saved as UTF-8. Tell the edition's owner.\n`;
+  `This edition has its own version of this ${kind}, but it can't be shown because of a file that isn't saved as UTF-8. Ask the edition's owner to run \`fieldbook edition check\`, which names the file.\n`;
 
 /** The pages and answers that an edition and its bases leave out. */
 export class UnpublishedFiles {
