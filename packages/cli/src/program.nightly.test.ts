@@ -233,7 +233,7 @@ describe("fieldbook check", () => {
   it.each([
     ["latin-1", [0x7b, 0x0a, 0x22, 0xe9, 0x22], /latin-1\.edn:2: This file isn't UTF-8 text\. Save it as UTF-8/],
     ["damaged gzip", [0x1f, 0x8b, 0x08], /can't be decompressed: unexpected end of file/],
-    ["zip", [0x50, 0x4b, 3, 4, 0x14, 0], /Unpack any archive but gzip first/],
+    ["zip", [0x50, 0x4b, 3, 4, 0x14, 0], /If it's an archive other than gzip, unpack it first/],
     [
       "Jepsen's store",
       [...Buffer.from("JEPSEN"), 0, 1],

@@ -127,5 +127,7 @@ export function decode(file: string, bytes: Uint8Array): string {
     const siblingNote = existsSync(sibling) ? "" : ", which Jepsen writes next to it";
     throw new UserError(`${file} is Jepsen's binary store. Check the history itself: ${sibling}${siblingNote}.`);
   }
-  return decodeText(bytes, file === "-" ? "Standard input" : file, { advice: "Unpack any archive but gzip first." });
+  return decodeText(bytes, file === "-" ? "Standard input" : file, {
+    advice: "If it's an archive other than gzip, unpack it first.",
+  });
 }

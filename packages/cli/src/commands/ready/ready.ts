@@ -100,8 +100,7 @@ async function report(
   else if (options.oscal === true) terminal.out(assess.formatOscal(result));
   else if (options.markdown === true) terminal.out(assess.formatMarkdownReport(result));
   else terminal.out(options.explain === true ? assess.formatExplanation(result) : assess.formatTextReport(result));
-  const { decideReadiness } = await import("@fieldbook/assess");
-  exitStatus.code = toExitCode(decideReadiness(services));
+  exitStatus.code = toExitCode(assess.decideReadiness(services));
 }
 
 async function init(repository: string, dir: string, terminal: Terminal): Promise<void> {
