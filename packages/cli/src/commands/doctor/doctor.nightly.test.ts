@@ -75,7 +75,7 @@ describe("fieldbook doctor", () => {
     ).toMatchObject([
       {
         chapter: "operate/ducks-in-a-row",
-        place: { path: "book/operate/claims/ducks-in-a-row.claims.ts" },
+        location: { path: "book/operate/claims/ducks-in-a-row.claims.ts" },
         problem: 'No chapter shows the claim "perfect-store".',
       },
     ]);
