@@ -54,7 +54,7 @@ const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
       fence
         .replace(/^[`~]+ *[\w+#.,-]*/, "")
         .replaceAll(
-          /\{[^{}]*\}|(?<![\w-])[\w-]+=(?:"[^"]*"|'[^']*'|\S*)|\b[a-z]+[A-Z]\w*|\b(?:linenos|copy|wrap|settings|manual|may-fail|fault(?: +setup| +check)?)\b/g,
+          /\{[^{}]*\}|(?<![\w-])[\w-]+=(?:"[^"]*"|'[^']*'|\S*)|\b[a-z]+[A-Z]\w*|\b(?:linenos|copy|wrap|settings|illustration|manual|may-fail|fault(?: +setup| +check)?)\b/g,
           keepLabels,
         ),
   ],
