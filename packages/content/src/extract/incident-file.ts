@@ -10,6 +10,7 @@ import { readMarkdown } from "../parse/markdown.ts";
 import { assertNoUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
 import type { IncidentScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
+import { reduceDirectives } from "./reduce-directives.ts";
 import { readRichText } from "./rich-text.ts";
 import type { MarkdownFile, TextBlock } from "./rich-text.ts";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
@@ -119,6 +120,7 @@ function readTitle(nodes: readonly RootContent[], sections: readonly unknown[], 
 export function parseIncidentFile(markdown: string, path: string): IncidentFile {
   const text = markdown.replaceAll(/\r\n?/gu, "\n");
   const file = readBody(text);
+  reduceDirectives(file);
   const nodes = file.tree.children;
   const scripts = readIncidentScripts(nodes.flatMap(listBlocks).filter(isFault), path);
   assertNoUnreadScript(file, path);

@@ -69,9 +69,6 @@ function readSpans(node: Nodes, context: Context, format: Omit<TextSpan, "text">
       return toSpans(node.alt || "image", { url: format.url ?? toSafeUrl(node.url) });
     case "imageReference":
       return toSpans(node.alt || "image", { url: format.url ?? toSafeUrl(context.definitions.get(node.identifier)) });
-    // The parser takes "host:port" for a directive.
-    case "textDirective":
-    case "leafDirective":
     case "footnoteReference":
       return toSpans(readSource(node, context));
     default:
@@ -86,8 +83,6 @@ function readBlocks(node: Nodes, context: Context): readonly TextBlock[] {
     case "paragraph":
     case "heading":
       return [{ kind: node.type, spans: readSpans(node, context) }];
-    case "leafDirective":
-      return [{ kind: "paragraph", spans: readSpans(node, context) }];
     case "code":
       return isFaultBlock(node) ? [] : [{ kind: "code", text: toText(node).replaceAll(/[^\n\t]+/gu, toPrintable) }];
     case "blockquote":
@@ -105,7 +100,7 @@ function readBlocks(node: Nodes, context: Context): readonly TextBlock[] {
   }
 }
 
-/** Reads some of a file's blocks, apart from its `sh fault` blocks and its blocks of HTML. */
+/** Reads some of a file's blocks, apart from its `sh fault` blocks and its blocks of HTML. Call `reduceDirectives` first. */
 export function readRichText(nodes: readonly Nodes[], { source, tree }: MarkdownFile): readonly TextBlock[] {
   const definitions = new Map<string, string>();
   visit(tree, "definition", ({ identifier, url }) => {

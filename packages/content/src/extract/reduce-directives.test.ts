@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import { parseIncidentFile } from "./incident-file.ts";
+
+const parse = (text: string) =>
+  parseIncidentFile(
+    ["Alert", "Hints", "What happened"].map((title) => `## ${title}\n\n${text}\n\n`).join("") + "~~~sh fault\nx\n~~~\n",
+    "ours.md",
+  );
+
+it.each([
+  ['::incident[The *storm*.]{graph="a.yaml" fix="queue=20"}', "The storm."],
+  ['Before.\n\n::incident{graph="a.yaml"}', "Before."],
+  ["Before.\n\n::tabs", "Before."],
+  ['> ::claim[Retries multiply.]{id="retries"}', "Retries multiply."],
+  ["::video[The review]{id=7}", "The review"],
+  [
+    'It lost :term[goodput]{key="goodput"}:cite{key="a"} for :number[2 hours]{source="a"}.',
+    "It lost goodput for 2 hours.",
+  ],
+  [
+    ":::decision[Do we shed load?]{id=shed}\nIt's cheap.\n\n```yaml\nuses: [a]\n```\n:::",
+    "Do we shed load? It's cheap.",
+  ],
+  [":::note[Careful]\n::incident[Inside.]{graph=a.yaml}\n:::", "Careful Inside."],
+  [":::note Careful\nIt's `hot`.\n:::", "Careful It's hot."],
+  ["::: {.callout-note}\n\nIt's hot.\n\n:::", "It's hot."],
+])("reduces %j to its text", (markdown, text) => {
+  const { alert, hints, whatHappened, richText } = parse(markdown);
+  expect([alert, hints.map((hint) => hint.text).join(" "), whatHappened]).toEqual([text, text, text]);
+  expect(JSON.stringify([richText, hints])).not.toMatch(/::|:term|:cite|=|uses|"spans":\[\]/u);
+});
+
+it.each([
+  "db1:5432 and host:port at 09:12",
+  'job:errors{env="prod"} and job:rate[5m]',
+  "::1",
+  "It listens on :::5432, as a::b does.",
+])("keeps %j as it was typed", (text) => {
+  const { alert, hints, richText } = parse(text);
+  const spans = richText.whatHappened.flatMap((block) => (block.kind === "paragraph" ? block.spans : []));
+  expect([alert, hints[0]?.text, spans.map((span) => span.text).join("")]).toEqual([text, text, text]);
+});
+
+it("keeps a directive that's quoted as code, and the YAML in a note", () => {
+  expect(parse("Write `::incident{graph=a}`.\n\n:::note\n```yaml\na: 1\n```\n:::").alert).toBe(
+    "Write ::incident{graph=a}. a: 1",
+  );
+});
