@@ -8,7 +8,7 @@ import { removeHiddenText } from "../pages/hidden-text.ts";
 import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { assertNoUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
-import type { IncidentScripts } from "./incident-scripts.ts";
+import type { IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
 import { reduceDirectives } from "./reduce-directives.ts";
 import { readRichText } from "./rich-text.ts";
@@ -18,8 +18,21 @@ import { isFaultBlock, toText } from "./runbook-steps.ts";
 export type { IncidentScript, ScriptKind } from "./incident-scripts.ts";
 export type { TextBlock, TextSpan } from "./rich-text.ts";
 
-/** Everything but the scripts is safe to print in a terminal. */
-export interface IncidentFile extends IncidentScripts {
+/** Everything but the scripts and the files is safe to print in a terminal. */
+export type IncidentFile = IncidentScripts & IncidentContent;
+
+/** An incident with `on=ours`. */
+export type OwnIncidentFile = OwnScripts & IncidentContent;
+
+/** A file from the directory that `files=` names. */
+export interface BundledFile {
+  /** Relative to that directory, with forward slashes. */
+  readonly path: string;
+  readonly base64: string;
+  readonly isExecutable: boolean;
+}
+
+interface IncidentContent {
   /** As the user typed it. */
   readonly path: string;
   readonly title: string;
@@ -29,6 +42,8 @@ export interface IncidentFile extends IncidentScripts {
   readonly whatHappened: string;
   /** `alert` and `whatHappened` are each one line. These have their paragraphs, lists, and links. */
   readonly richText: RichSections;
+  /** The contents of `filesDir`, sorted by path. Parsing alone doesn't read them. */
+  readonly files?: readonly BundledFile[];
 }
 
 type RichSections = Readonly<Record<"alert" | "whatHappened", readonly TextBlock[]>>;

@@ -31,12 +31,77 @@ it.each([
   [[block(""), block("setup", "")], /^a\.md:4: This setup block is empty/u],
   [[block("on=foo")], /^a\.md:1: A fault can't run on "foo".*on=checkout/u],
   [[block("on")], /"on" has no value.*on=checkout/u],
-  [[block(""), block("on=checkout setup")], /^a\.md:4: A setup block has no option "on".*breaks the shop/u],
+  [[block(""), block("on=checkout setup")], /^a\.md:4: A setup block has no option "on".*breaks the system/u],
   [[block(""), block("check may-change=a")], /^a\.md:4: A check block has no option "may-change"/u],
   [[block(""), block("setup check")], /A setup block has no option "check"/u],
   [[block(""), block("chekc")], /^a\.md:4: A fault block has no option "chekc".*"sh fault check"/u],
   [[block(""), block("check=yes")], /^a\.md:4: A fault block has no option "check"/u],
 ])("rejects %j with the line and the fix", (blocks, message) => {
+  expect(() => read(...blocks)).toThrow(message);
+});
+
+const ours = (options: string, ...more: string[]): string[] => [
+  block(`on=ours ${options}`, "break"),
+  block("setup", "start"),
+  block("request", "send"),
+  ...more,
+];
+
+it("reads a team's own system", () => {
+  const options =
+    'name="The build queue" hosts=redis,app,worker,redis packages=redis-server,g++ files=./queue/ within=9';
+  expect(read(...ours(options, block("STORED", "list")))).toEqual({
+    on: "ours",
+    name: "The build queue",
+    hosts: ["redis", "worker"],
+    packages: ["g++", "redis-server"],
+    filesDir: "queue",
+    within: 9,
+    mayChange: [],
+    fault: "break",
+    faultLine: 1,
+    setup: { code: "start", line: 4 },
+    request: { code: "send", line: 7 },
+    stored: { code: "list", line: 10 },
+  });
+});
+
+it("needs no option but on=ours", () => {
+  expect(read(...ours(""))).toMatchObject({ hosts: [], packages: [], within: 5, filesDir: undefined, name: undefined });
+});
+
+it.each(["", "on=checkout"])("takes a name on the stock target %j", (target) => {
+  expect(read(block(`${target} name=Search`)).name).toBe("Search");
+});
+
+it.each([
+  [[block("on=ours"), block("request")], /^a\.md:1: on=ours needs a setup block/u],
+  [[block("on=ours"), block("setup")], /^a\.md:1: on=ours needs a request block/u],
+  [ours("", block("request")), /^a\.md:10: This is a second request block.*line 7/u],
+  [ours("", block("stored", "")), /^a\.md:10: This stored block is empty/u],
+  [ours("", block("stored within=3")), /^a\.md:10: A stored block has no option "within"/u],
+  [ours("within=3"), /^a\.md:1: within= needs a stored block/u],
+  [[block("hosts=a")], /^a\.md:1: hosts= needs on=ours/u],
+  [[block("on=checkout files=a")], /^a\.md:1: files= needs on=ours/u],
+  [[block(""), block("request")], /^a\.md:4: A request block needs on=ours.*line 1/u],
+  [[block("on=checkout"), block("stored")], /^a\.md:4: A stored block needs on=ours/u],
+  [ours("name='The queue'"), /no option "queue".*double quotes/u],
+  [ours('name=""'), /name takes 1 to 40 characters/u],
+  [ours(`name=${"a".repeat(41)}`), /name takes 1 to 40 characters/u],
+  [ours("hosts"), /hosts has no names/u],
+  [ours("hosts=localhost"), /"localhost" is reserved/u],
+  [ours("hosts=a,b,c,d,e,f,g,h,i"), /9 hosts, and the limit is 8/u],
+  ...["../a", "DB", "1a", "a.b", "a-", "$(a)"].map(
+    (host) => [ours(`hosts=${host}`), /isn't a valid host name/u] as const,
+  ),
+  ...["-oa", "curl-", "a;b", "curl=1", "lib*", "./a.deb", "Curl"].map(
+    (name) => [ours(`packages=${name}`), /isn't a valid package name/u] as const,
+  ),
+  ...["0", "61", "5s", "1e1", "-1"].map((value) => [ours(`within=${value}`), /within takes 1 to 60 seconds/u] as const),
+  ...["..", ".", "../a", "/etc", "a/b", "a\\b", ".ssh"].map(
+    (dir) => [ours(`files=${dir}`), /files can't be/u] as const,
+  ),
+])("rejects a mistake in a team's own system: %j", (blocks, message) => {
   expect(() => read(...blocks)).toThrow(message);
 });
 
@@ -47,6 +112,7 @@ it.each([
   ["!!! note\n\n    ```sh fault check\n    false\n    ```", 11],
   ["!!! note\n    ~~~sh fault setup\n    false\n    ~~~", 10],
   ["```sh\u00A0fault\u00A0check\nfalse\n```", 9],
+  ["!!! note\n\n    ```sh fault stored\n    false\n    ```", 11],
   ["```sql fault check\nSELECT 1\n```", 9],
 ])("rejects a block that would never run: %j", (text, line) => {
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));

@@ -1,9 +1,17 @@
 /** Reads the `sh fault` blocks in a team's own incident. These names can change in any release. */
-import { toPrintable } from "@fieldbook/kernel/printable";
 import type { Code, Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { ContentError } from "../content-error.ts";
 import { parseFenceAttributes } from "../parse/fence-attributes.ts";
+import {
+  commonOptionNames,
+  ownOptionNames,
+  readMayChange,
+  readName,
+  readOn,
+  readOwnOptions,
+} from "./incident-options.ts";
+import type { OwnOptions } from "./incident-options.ts";
 import type { MarkdownFile } from "./rich-text.ts";
 import { isFaultBlock } from "./runbook-steps.ts";
 
@@ -13,29 +21,46 @@ export interface IncidentScript {
   readonly line: number;
 }
 
-/** The scripts aren't safe to print in a terminal. */
-export interface IncidentScripts {
-  /** The script that breaks the shop. */
+interface CommonScripts {
+  /** The script that breaks the system. */
   readonly fault: string;
   readonly faultLine: number;
-  /** The tables, columns, settings, and other objects that a correct fix may change. */
+  /** The tables, columns, settings, services, and other objects that a correct fix may change. */
   readonly mayChange: readonly string[];
-  /** The stock incident whose servers the fault breaks. By default, it breaks the plain shop. */
-  readonly on?: "checkout" | undefined;
+  /** The service's name, as it would start a sentence. */
+  readonly name?: string | undefined;
   /** Adds to the healthy system, before the baseline is recorded. */
   readonly setup?: IncidentScript | undefined;
   /** The author's own test of a fix. */
   readonly check?: IncidentScript | undefined;
 }
 
-export type ScriptKind = "setup" | "fault" | "check";
+interface StockScripts extends CommonScripts {
+  /** The stock incident whose servers the fault breaks. By default, it breaks the plain shop. */
+  readonly on?: "checkout" | undefined;
+}
+
+/** An incident that brings its own system to an empty sandbox. */
+export interface OwnScripts extends CommonScripts, OwnOptions {
+  readonly on: "ours";
+  readonly setup: IncidentScript;
+  /** Sends one customer's request, with a new `$ID`. Exiting with 0 acknowledges it. */
+  readonly request: IncidentScript;
+  /** Prints the IDs that the system has finished and kept. */
+  readonly stored?: IncidentScript | undefined;
+}
+
+/** The scripts aren't safe to print in a terminal. */
+export type IncidentScripts = StockScripts | OwnScripts;
+
+const markers = ["setup", "request", "stored", "check"] as const;
+
+export type ScriptKind = "fault" | (typeof markers)[number];
 
 interface Block extends IncidentScript {
   readonly kind: ScriptKind;
   readonly options: ReadonlyMap<string, string | undefined>;
 }
-
-const markers = ["setup", "check"] as const;
 
 function readBlock(node: Code): Block {
   // The first attribute is the "fault" marker.
@@ -58,16 +83,16 @@ function findOnly(blocks: readonly Block[], kind: ScriptKind, path: string): Blo
 }
 
 function assertKnownOptions({ kind, line, options }: Block, path: string): void {
-  const known = kind === "fault" ? ["may-change", "on"] : [];
+  const known = kind === "fault" ? [...commonOptionNames, ...ownOptionNames] : [];
   const unknown = [...options.keys()].find((name) => !known.includes(name));
   if (unknown === undefined) return;
   throw new ContentError(
     { path, line },
     `A ${kind} block has no option "${unknown}".`,
     kind === "fault"
-      ? 'Mark it "sh fault setup", "sh fault check", or "sh fault". The last one can take on=checkout, and a list ' +
-          "without spaces, as in may-change=orders.id,work_mem."
-      : `Mark it "sh fault ${kind}", and nothing more. on= and may-change= go on the block that breaks the shop.`,
+      ? `Mark it ${markers.map((marker) => `"sh fault ${marker}"`).join(", ")}, or "sh fault". The last one can take ` +
+          `${known.map((name) => `${name}=`).join(", ")}. Write lists without spaces, and put a name in double quotes.`
+      : `Mark it "sh fault ${kind}", and nothing more. Options go on the block that breaks the system.`,
   );
 }
 
@@ -79,19 +104,36 @@ function readOptionalScript(blocks: readonly Block[], kind: ScriptKind, path: st
   throw new ContentError({ path, line }, `This ${kind} block is empty.`, "Add its commands, or delete it.");
 }
 
-function readMayChange({ line, options }: Block, path: string): readonly string[] {
-  const names = (options.get("may-change") ?? "").split(/[\s,]+/u).filter((name) => name !== "");
-  if (names.length > 0 || !options.has("may-change")) return names.map(toPrintable);
-  const hint = 'It takes a list without spaces, as in "sh fault may-change=orders.id,work_mem".';
-  throw new ContentError({ path, line }, "may-change has no names.", hint);
+/** Rejects the parts of `on=ours` in a file that doesn't have it, where they would be ignored. */
+function assertNothingOfOurs(blocks: readonly Block[], fault: Block, path: string): void {
+  const fix = `To run your own system, write on=ours on line ${fault.line}.`;
+  const option = ownOptionNames.find((name) => fault.options.has(name));
+  if (option !== undefined) {
+    throw new ContentError({ path, line: fault.line }, `${option}= needs on=ours.`, `${fix} Otherwise, remove it.`);
+  }
+  const block = blocks.find(({ kind }) => kind === "request" || kind === "stored");
+  if (block === undefined) return;
+  const hint = `${fix} Otherwise, delete this block, since the shop has its own customers.`;
+  throw new ContentError({ path, line: block.line }, `A ${block.kind} block needs on=ours.`, hint);
 }
 
-function readOn({ line, options }: Block, path: string): IncidentScripts["on"] {
-  if (!options.has("on")) return undefined;
-  const value = options.get("on") ?? "";
-  if (value.toLowerCase() === "checkout") return "checkout";
-  const problem = value === "" ? '"on" has no value.' : `A fault can't run on "${toPrintable(value)}".`;
-  throw new ContentError({ path, line }, problem, "Write on=checkout, or remove it to break the plain shop.");
+function readOwnBlocks(
+  blocks: readonly Block[],
+  { line, options }: Block,
+  path: string,
+): Pick<OwnScripts, "setup" | "request" | "stored"> {
+  const readRequired = (kind: ScriptKind, purpose: string): IncidentScript => {
+    const script = readOptionalScript(blocks, kind, path);
+    if (script !== undefined) return script;
+    const hint = `Add a block marked "sh fault ${kind}" that ${purpose}, with a blank line above it.`;
+    throw new ContentError({ path, line }, `on=ours needs a ${kind} block.`, hint);
+  };
+  const setup = readRequired("setup", "starts your programs as services");
+  const request = readRequired("request", "sends one customer's request");
+  const stored = readOptionalScript(blocks, "stored", path);
+  if (stored !== undefined || !options.has("within")) return { setup, request, stored };
+  const hint = 'It\'s the time that an ID may take to be stored. Add a block marked "sh fault stored", or remove it.';
+  throw new ContentError({ path, line }, "within= needs a stored block.", hint);
 }
 
 /**
@@ -105,20 +147,25 @@ export function readIncidentScripts(nodes: readonly Code[], path: string): Incid
   for (const block of blocks) assertKnownOptions(block, path);
   const fault = findOnly(blocks, "fault", path);
   if (fault === undefined || fault.code.trim() === "") {
-    const hint = 'Put the commands that break the shop in a code block marked "sh fault", with a blank line above it.';
+    const hint =
+      'Put the commands that break the system in a code block marked "sh fault", with a blank line above it.';
     throw new ContentError({ path, line: fault?.line ?? 1 }, "There's no fault to run.", hint);
   }
-  return {
+  const fence = { path, line: fault.line, options: fault.options };
+  const on = readOn(fence);
+  const common = {
     fault: fault.code,
     faultLine: fault.line,
-    mayChange: readMayChange(fault, path),
-    on: readOn(fault, path),
-    setup: readOptionalScript(blocks, "setup", path),
+    mayChange: readMayChange(fence),
+    name: readName(fence),
     check: readOptionalScript(blocks, "check", path),
   };
+  if (on === "ours") return { ...common, on, ...readOwnOptions(fence), ...readOwnBlocks(blocks, fault, path) };
+  assertNothingOfOurs(blocks, fault, path);
+  return { ...common, on, setup: readOptionalScript(blocks, "setup", path) };
 }
 
-const optionalFence = /^[\s>]*(?:`{3,}|~{3,})\s*\w+\s+fault\s+(setup|check)\b/iu;
+const optionalFence = new RegExp(String.raw`^[\s>]*(?:\x60{3,}|~{3,})\s*\w+\s+fault\s+(${markers.join("|")})\b`, "iu");
 
 /** Whether a node is one of the file's scripts that starts on a line, or quotes that line as an example or a comment. */
 function accountsFor(node: Nodes, line: number, source: string): boolean {
@@ -131,7 +178,7 @@ function accountsFor(node: Nodes, line: number, source: string): boolean {
 }
 
 /**
- * Rejects a setup or a check that Markdown doesn't read as a script. Skipping it would let a harmful fix pass.
+ * Rejects a block, such as a check, that Markdown doesn't read as a script. Skipping it would let a harmful fix pass.
  *
  * @throws ContentError
  */

@@ -14,7 +14,7 @@ const keepLineBreaks = (text: string): string => text.replaceAll(/[^\n]+/g, " ")
 
 const labelName = /^(?:title|label|caption|summary|alt|header|heading|text|description|filename)$/i;
 const settingName =
-  /^(?:style|class(?:Name)?|rel|srcset|sizes|allow|sandbox|hl_lines|untested|href|src|url|id|name|on\w+|(?:aria|data)-.*)$/;
+  /^(?:style|class(?:Name)?|rel|srcset|sizes|allow|sandbox|hl_lines|untested|hosts|packages|files|may-change|href|src|url|id|name|on\w+|(?:aria|data)-.*)$/;
 
 /** Keeps the attribute values that are meant for readers: labels, and anything else with several words. */
 const keepLabels = (markup: string): string =>
@@ -54,7 +54,7 @@ const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
       fence
         .replace(/^[`~]+ *[\w+#.,-]*/, "")
         .replaceAll(
-          /\{[^{}]*\}|(?<![\w-])[\w-]+=(?:"[^"]*"|'[^']*'|\S*)|\b[a-z]+[A-Z]\w*|\b(?:linenos|copy|wrap|settings|illustration|manual|may-fail|fault(?: +setup| +check)?)\b/g,
+          /\{[^{}]*\}|(?<![\w-])[\w-]+=(?:"[^"]*"|'[^']*'|\S*)|\b[a-z]+[A-Z]\w*|\b(?:linenos|copy|wrap|settings|illustration|manual|may-fail|fault(?: +(?:setup|request|stored|check))?)\b/g,
           keepLabels,
         ),
   ],
