@@ -1,12 +1,14 @@
 /** Reads an incident that a team wrote as Markdown, such as a postmortem. These names can change in any release. */
 import { toPrintable, toSingleLine } from "@fieldbook/kernel/printable";
 import type { Code, Nodes, RootContent } from "mdast";
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { parseDocument } from "yaml";
 import { ContentError } from "../content-error.ts";
 import { removeHiddenText } from "../pages/hidden-text.ts";
 import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
+import { readIncidentDir } from "./incident-dir.ts";
+import type { BundledFile } from "./incident-dir.ts";
 import { assertNoUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
 import type { IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
@@ -15,6 +17,7 @@ import { readRichText } from "./rich-text.ts";
 import type { MarkdownFile, TextBlock } from "./rich-text.ts";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
 
+export type { BundledFile } from "./incident-dir.ts";
 export type { IncidentScript, ScriptKind } from "./incident-scripts.ts";
 export type { TextBlock, TextSpan } from "./rich-text.ts";
 
@@ -23,14 +26,6 @@ export type IncidentFile = IncidentScripts & IncidentContent;
 
 /** An incident with `on=ours`. */
 export type OwnIncidentFile = OwnScripts & IncidentContent;
-
-/** A file from the directory that `files=` names. */
-export interface BundledFile {
-  /** Relative to that directory, with forward slashes. */
-  readonly path: string;
-  readonly base64: string;
-  readonly isExecutable: boolean;
-}
 
 interface IncidentContent {
   /** As the user typed it. */
@@ -42,7 +37,7 @@ interface IncidentContent {
   readonly whatHappened: string;
   /** `alert` and `whatHappened` are each one line. These have their paragraphs, lists, and links. */
   readonly richText: RichSections;
-  /** The contents of `filesDir`, sorted by path. Parsing alone doesn't read them. */
+  /** The contents of `filesDir`, sorted by path. Only `loadIncidentFile` reads them. */
   readonly files?: readonly BundledFile[];
 }
 
@@ -156,6 +151,20 @@ export function parseIncidentFile(markdown: string, path: string): IncidentFile 
     whatHappened: joinText(listShownBlocks(whatHappened?.nodes ?? [])),
     richText: { alert: readRichText(alert.nodes, file), whatHappened: readRichText(whatHappened?.nodes ?? [], file) },
   };
+}
+
+/**
+ * Parses an incident, and reads the directory that its `files=` names. The result is plain JSON, and has everything
+ * that a rehearsal needs.
+ *
+ * @param path The name that messages use.
+ * @param diskPath The file that `markdown` came from.
+ * @throws ContentError
+ */
+export function loadIncidentFile(markdown: string, path: string, diskPath = path): IncidentFile {
+  const file = parseIncidentFile(markdown, path);
+  if (file.on !== "ours" || file.filesDir === undefined) return file;
+  return { ...file, files: readIncidentDir(dirname(diskPath), file.filesDir, { path, line: file.faultLine }) };
 }
 
 /** Returns a file's alert, or `undefined` if `fieldbook rehearse` doesn't accept the file as an incident. */
