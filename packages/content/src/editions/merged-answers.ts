@@ -4,7 +4,7 @@ import assert from "node:assert";
 import { toKey } from "../answers/merges.ts";
 import type { BookDraft } from "../assemble/assemble-book.ts";
 import type { Chapter, HeadingBlock } from "../chapter.ts";
-import { toTitle } from "../pages/draft-page.ts";
+import { toTitle } from "../pages/page-title.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
 import type { BaseAnswer, FrontMatter, Merge, MovedTarget } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";

@@ -7,7 +7,7 @@ import { inlineAnswers } from "../parse/answer-file.ts";
 import { pickEditedBlocks } from "../parse/former-ids.ts";
 import { readFrontMatter } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
-import { toTitle } from "../pages/draft-page.ts";
+import { toTitle } from "../pages/page-title.ts";
 import type { PageReader } from "../pages/draft-page.ts";
 import { isUnpublished } from "../pages/unpublished.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";

@@ -59,6 +59,8 @@ declare module "mdast" {
 export const isFaultBlock = ({ lang, meta }: Code): boolean =>
   shellLanguages.has(lang?.toLowerCase() ?? "") && /^fault(?:\s|$)/iu.test(meta ?? "");
 
+export const isQueryBlock = ({ language }: RunbookStep): boolean => queryLanguages.has(language);
+
 export function toText(node: Nodes): string {
   // The parser takes "host:port" for a directive.
   if (node.type === "textDirective" && node.children.length === 0) return `:${node.name}`;
@@ -161,7 +163,7 @@ export function readRunbookBlocks(nodes: readonly RootContent[]): RunbookBlocks 
       const heading = findTitle(node, isNumbered && index === 0 && parent?.type === "listItem");
       if (node.type === "code") {
         const block = readBlock(node, title);
-        if (block.kind !== "data" || queryLanguages.has(block.language)) subject = blocks.length;
+        if (block.kind !== "data" || isQueryBlock(block)) subject = blocks.length;
         blocks.push(block);
       } else if (isExpectation(node)) readExpectation(node, siblings[index + 1]);
       else if (heading !== undefined) {

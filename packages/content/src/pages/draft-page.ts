@@ -13,6 +13,8 @@ import { hashContent, toCanonicalText } from "../parse/canonical-text.ts";
 import type { Merge } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
+import { readRunbookTest } from "../runbook-tests/runbook-test.ts";
+import type { RunbookTest } from "../runbook-tests/runbook-test.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix } from "./embedded-html.ts";
@@ -22,6 +24,7 @@ import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
 import { splitPage } from "./page-front-matter.ts";
 import { htmlElement, PageSource, rewriteNodes } from "./page-source.ts";
+import { toTitle } from "./page-title.ts";
 import { parseBody } from "./parse-body.ts";
 import { UnpublishedFiles } from "./unpublished.ts";
 import { compareRendered } from "./compare-rendered.ts";
@@ -59,12 +62,16 @@ export class PageReader {
   readonly unpublished = new UnpublishedFiles(this.warnings);
   /** The files in `answers/`. Each has its chapter's ID. */
   readonly answers: LinkSource[] = [];
+  /** The tests of the files that have `testedBy`, by their paths for messages. */
+  readonly tests = new Map<string, RunbookTest>();
   hasDiagrams = false;
   /** The `company` and `owner` of this edition and its bases. */
   readonly companies: readonly string[];
+  readonly #bookDir: string;
 
-  constructor(companies: readonly string[]) {
+  constructor(companies: readonly string[], bookDir: string) {
     this.companies = companies;
+    this.#bookDir = bookDir;
   }
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
@@ -157,6 +164,9 @@ export class PageReader {
     });
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
     markFullSizeImages(tree);
+    const test = readRunbookTest(dir, file, original, this.#bookDir);
+    if (test !== undefined) this.tests.set(source.path, test);
+    this.warnings.push(...(test?.problems ?? []));
     return { tree, context, frontMatter, facts, original, visible: visible.text };
   }
 
@@ -174,13 +184,6 @@ export class PageReader {
     return { ...htmlElement("span", { className: ["missing-image"] }, [label]), position };
   }
 }
-
-/** Turns a file or directory name into a title: "on-call_guide" becomes "On call guide". */
-export const toTitle = (path: string): string =>
-  posix
-    .basename(path)
-    .replaceAll(/(?<!\d)-|-(?!\d)|_/g, " ")
-    .replace(/^./, (letter) => letter.toUpperCase());
 
 /** An SVG in the handbook's own dialect follows the theme. Any other is an ordinary image. */
 function readFigure(node: RootContent, { source, vocabulary, chapterId }: DirectiveContext): RootContent {

@@ -23,11 +23,13 @@ export interface SplitPage {
   readonly frontMatter: FrontMatter;
   /** Blank lines replace the front matter, to preserve line numbers. */
   readonly body: string;
+  /** Set if the page has `testedBy`. The values haven't been checked. */
+  readonly test: { readonly testedBy: unknown; readonly passed: unknown } | undefined;
 }
 
 const textKeys = ["title", "subtitle", "summary"] as const;
 
-const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom"]);
+const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom", "testedBy", "passed"]);
 
 const searchKeys = ["questions", "errors"];
 
@@ -111,6 +113,8 @@ export function splitPage(original: string, source: PageSource): SplitPage {
   const checked = known.some((line) => line !== "") ? source.attempt(() => read(known)) : undefined;
   const summary = getText("summary") || getText("description");
   if (hasFrontMatter) checkOtherKeys(document, yaml, source);
+  const passed = get("passed");
+  const hasTest = isMap(document.contents) && document.has("testedBy");
   return {
     facts: { status: getText("status"), date: getText("date"), movedFrom: readMovedFrom(get("movedFrom"), source) },
     frontMatter: {
@@ -123,6 +127,7 @@ export function splitPage(original: string, source: PageSource): SplitPage {
       errors: getList("errors"),
     },
     body: hasFrontMatter ? block.replaceAll(/[^\n]/g, "") + text.slice(block.length) : text,
+    test: hasTest ? { testedBy: get("testedBy"), passed: isMap(passed) ? passed.toJSON() : passed } : undefined,
   };
 }
 

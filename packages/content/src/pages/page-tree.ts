@@ -5,7 +5,7 @@ import { visit } from "unist-util-visit";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
-import { toTitle } from "./draft-page.ts";
+import { toTitle } from "./page-title.ts";
 import { mapPositions } from "./parse-body.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
 import { splitPage } from "./page-front-matter.ts";

@@ -2,7 +2,7 @@ import { isMap, parseDocument } from "yaml";
 import type { PageSource } from "./page-source.ts";
 
 /** A line that starts a top-level entry. Indented lines, list items, comments, and closing brackets continue one. */
-const entryStart = /^(?=[^\s#\]}-])/m;
+export const entryStart = /^(?=[^\s#\]}-])/m;
 
 /** An entry on one line, followed only by blank lines and comments. */
 const oneLineEntry = /^([\w-]+:[ \t]+)(\S.*)((?:\n[ \t]*(?:#.*)?)*)$/;

@@ -1,0 +1,7 @@
+/** An edition's runbooks that name an incident in `testedBy`. These names can change in any release. */
+export { EditionDir } from "../editions/edition-dir.ts";
+export { formatPassLine, setPass } from "./pass-record.ts";
+export type { PassRecord } from "./pass-record.ts";
+export type { TestStatus } from "./published-tests.ts";
+export { isSkippedStep, readRunbookTest } from "./runbook-test.ts";
+export type { RunbookTest, ValidTest } from "./runbook-test.ts";

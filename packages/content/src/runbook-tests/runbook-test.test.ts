@@ -1,0 +1,202 @@
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, expect, it } from "vitest";
+import { EditionDir } from "../editions/edition-dir.ts";
+import { assemble, findChapter, head, paths, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
+import { setPass } from "./pass-record.ts";
+import { readRunbookTest } from "./runbook-test.ts";
+import type { RunbookTest, ValidTest } from "./runbook-test.ts";
+
+useEdition();
+
+const incident = `# Locked
+
+## Alert
+
+Checkout hangs.
+
+~~~sh fault may-change=a
+lock
+~~~
+
+~~~sh fault check
+test
+~~~
+`;
+
+const runbook = `---
+testedBy: postmortems/locked
+---
+
+# Unlock
+
+Find the lock first.
+
+~~~console
+$ find-lock
+~~~
+
+Expect \`found\`. Otherwise, page the DBA.
+
+!!! note
+
+    ~~~sh
+    unlock
+    ~~~
+
+~~~sh manual
+tell-support
+~~~
+
+~~~promql
+up
+~~~
+
+~~~yaml
+a: b
+~~~
+`;
+
+const file = "pages/unlock.md";
+const read = (text: string): RunbookTest | undefined =>
+  readRunbookTest(new EditionDir(paths.dir), file, text, paths.book);
+
+function record(text: string, counts = {}): string {
+  const { digest } = read(text) as ValidTest;
+  return setPass(text, { on: "2027-01-05", ran: 2, restored: 1, of: digest, ...counts }, file);
+}
+
+beforeEach(() => {
+  writeEdition("", { "pages/postmortems/locked.md": incident });
+  for (const name of ["redis-full", "disk-full"])
+    write(`tried/rehearsals/${name}.json`, JSON.stringify({ card: { variations: 3 } }), paths.book);
+});
+
+it("counts the steps that a test skips, but not data", () => {
+  expect(read(runbook)).toMatchObject({ state: "not passed", steps: 4, problems: [] });
+  expect(read(record(runbook))).toMatchObject({ state: "passed", problems: [] });
+});
+
+it("doesn't count an incident's own blocks as steps", () => {
+  const text = `---\ntestedBy: unlock\n---\n${incident}\n## Fix\n\n~~~sh\nunlock\n~~~\n`;
+  write(file, text);
+  expect(read(text)).toMatchObject({ steps: 1 });
+});
+
+it.each([
+  ["$ find-lock", "$ find-locks"],
+  ["    unlock", "    unlock --all"],
+  ["~~~sh\n", "~~~sh may-fail\n"],
+  ["sh manual", "sh"],
+  ["tell-support", "rm -r /"],
+  ["~~~promql", "~~~sql"],
+  ["`found`", "`lost`"],
+  [" Otherwise, page the DBA.", ""],
+  ["a: b", "a: c"],
+  ["postmortems/locked", "redis-full"],
+])("drops a pass when the runbook's %j becomes %j", (before, after) => {
+  expect(read(record(runbook).replace(before, after))?.state).toBe("changed");
+});
+
+it.each([
+  ["\nlock\n", "\nlock --twice\n"],
+  ["may-change=a", "may-change=b"],
+  ["may-change=a", "may-change=a on=checkout"],
+  ["\ntest\n", "\ntrue\n"],
+  ["fault check", "fault setup"],
+])("drops a pass when the incident's %j becomes %j", (before, after) => {
+  const recorded = record(runbook);
+  write("pages/postmortems/locked.md", incident.replace(before, after));
+  expect(read(recorded)?.state).toBe("changed");
+});
+
+it.each([
+  ["pages/postmortems/locked.md", "send", "send twice"],
+  ["pages/postmortems/locked.md", "\nlist\n", "\nlist all\n"],
+  ["pages/postmortems/locked.md", "hosts=a", "hosts=b"],
+  ["pages/postmortems/queue/worker.py", "work", "sleep"],
+])("drops a pass on a team's own system when %s has %j changed", (changedFile, before, after) => {
+  const blocks = "~~~sh fault setup\nstart\n~~~\n\n~~~sh fault request\nsend\n~~~\n\n~~~sh fault stored\nlist\n~~~\n";
+  const files: Record<string, string> = {
+    "pages/postmortems/locked.md": `${incident.replace("may-change=a", "on=ours hosts=a files=queue")}\n${blocks}`,
+    "pages/postmortems/queue/worker.py": "work",
+  };
+  writeEdition("", files);
+  const recorded = record(runbook);
+  expect(read(recorded)?.state).toBe("passed");
+  write(changedFile, files[changedFile]!.replace(before, after));
+  expect(read(recorded)?.state).toBe("changed");
+});
+
+it("drops a pass against another stock incident", () => {
+  const recorded = record(runbook.replace("postmortems/locked", "redis-full"));
+  expect(read(recorded)).toMatchObject({ state: "passed", incident: { name: "redis-full", variations: 3 } });
+  expect(read(recorded.replace("redis-full", "disk-full"))?.state).toBe("changed");
+});
+
+it("keeps a pass when text is reworded, files are saved another way, or the incident moves", () => {
+  const recorded = record(runbook).replace("Find the lock first.", "Stay calm.\n\n## Start here");
+  const reworded = incident.replace("Checkout hangs.", "It's slow.\n\nVery slow.").replace("Locked", "Stuck");
+  write("pages/Old outages/lock.markdown", `\uFEFF${reworded.replaceAll("\n", "\r\n")}`);
+  const moved = recorded.replace("postmortems/locked", "Old outages/lock");
+  expect(read(`\uFEFF${moved.replaceAll("\n", "\r\n")}`)?.state).toBe("passed");
+});
+
+it.each(["pages/postmortems/locked.md", "/postmortems/locked/", "./postmortems/locked", "postmortems\\locked"])(
+  "finds the incident %j",
+  (name) => {
+    expect(read(runbook.replace("postmortems/locked", name))).toMatchObject({
+      incident: { name: "postmortems/locked" },
+    });
+  },
+);
+
+it.each([
+  ["testedBy: postmortems/lockd", /no such incident.*Did you mean "postmortems\/locked"/u],
+  ["testedBy: ../../outside", /no such incident/u],
+  ["testedBy: link", /no such incident/u],
+  ["testedBy: notes", /pages\/notes\.md, which can't be played \(line 1\)\. There's no fault/u],
+  ["testedBy: [redis-full, disk-full]", /Name one incident/u],
+  ["testedBy:", /Name one incident/u],
+  ["tested_by: redis-full", /isn't read as testedBy/u],
+  ["testedby: redis-full", /isn't read as testedBy/u],
+])("has no test to run for %j", (line, message) => {
+  write("pages/notes.md", "# Notes\n");
+  write("outside.md", incident, paths.tmp);
+  symlinkSync(join(paths.tmp, "outside.md"), join(paths.dir, "pages/link.md"));
+  const test = read(record(runbook).replace("testedBy: postmortems/locked", line));
+  expect(test).toMatchObject({ state: "invalid", problems: [{ path: "ours/pages/unlock.md", line: 2 }] });
+  expect(test!.problems[0]!.message).toMatch(message);
+});
+
+it("ignores a page that only mentions the key", () => {
+  expect(read("---\npassed: true\n---\n\ntestedBy: redis-full\n")).toBeUndefined();
+});
+
+it.each([{ ran: 5 }, { restored: 2 }])("ignores the impossible record %j", (counts) => {
+  const test = read(record(runbook, counts));
+  expect(test).toMatchObject({ state: "not passed", problems: [{ problem: expect.stringContaining("isn't valid") }] });
+});
+
+it("gives each published page its status, and reports a name that leads nowhere", () => {
+  write(file, record(runbook, { with: "PostgreSQL 15.18, PgBouncer 1.18.0" }));
+  write("pages/lost.md", record(runbook).replace("postmortems/locked", "gone"));
+  write("pages/draft.md", runbook.replace("---\n", "---\ndraft: true\n"));
+  const { tests, warnings } = assemble();
+  expect(Object.fromEntries(tests!)).toEqual({
+    "pages/lost": { state: "invalid" },
+    "pages/unlock": { state: "passed", pass: expect.any(Object), steps: 4, variations: 1, due: "2027-04-05" },
+  });
+  expect(warnings.map(({ message }) => message)).toEqual([expect.stringMatching(/^ours\/pages\/lost\.md:2: /u)]);
+});
+
+it("doesn't show a base's pass for steps that another edition changed", () => {
+  writeEdition("pages:\n  - add: operate/unlock\n    why: Ours.\n", { "pages/operate/unlock.md": record(runbook) });
+  const child = join(paths.tmp, "child");
+  const childHead = head.replace("fieldbook", "ours").replace("Our", "Their");
+  write("edition.yaml", childHead, child);
+  expect(assemble(child).tests!.get("operate/unlock")?.state).toBe("passed");
+  const { id } = findChapter(assemble(), "operate/unlock")!.blocks.find(({ kind }) => kind === "code")!;
+  write("edition.yaml", `${childHead}blocks:\n  - hide: operate/unlock#${id}\n    why: Not here.\n`, child);
+  expect(assemble(child).tests!.get("operate/unlock")?.state).toBe("changed");
+});

@@ -1,0 +1,96 @@
+/** Reads the test that a runbook declares with `testedBy`, and decides whether its recorded pass still counts. */
+import { ContentError } from "../content-error.ts";
+import type { EditionDir } from "../editions/edition-dir.ts";
+import { readRunbookPage } from "../extract/runbook-page.ts";
+import { isQueryBlock } from "../extract/runbook-steps.ts";
+import type { RunbookStep } from "../extract/runbook-steps.ts";
+import { splitPage } from "../pages/page-front-matter.ts";
+import { PageSource } from "../pages/page-source.ts";
+import { findTestIncident } from "./find-incident.ts";
+import type { TestIncident } from "./find-incident.ts";
+import { parsePass } from "./pass-record.ts";
+import type { PassRecord } from "./pass-record.ts";
+import { computeTestDigest } from "./test-digest.ts";
+
+interface TestedPage {
+  /** The runbook's path in its edition, such as "pages/runbooks/unlock.md". */
+  readonly file: string;
+  /** The problems with `testedBy` and `passed`. */
+  readonly problems: readonly ContentError[];
+}
+
+/** A test that can't run, because of its first problem. */
+interface InvalidTest extends TestedPage {
+  readonly state: "invalid";
+}
+
+export interface ValidTest extends TestedPage {
+  /** With "changed," the recorded pass was for other steps or another version of the incident. */
+  readonly state: "not passed" | "changed" | "passed";
+  readonly incident: TestIncident;
+  readonly digest: string;
+  /** The number of steps, including the ones that a test skips. */
+  readonly steps: number;
+  readonly pass: PassRecord | undefined;
+}
+
+export type RunbookTest = InvalidTest | ValidTest;
+
+/** Whether a block is a step that a test skips, because it's marked `manual` or is a query for another tool. */
+export const isSkippedStep = (block: RunbookStep): boolean => block.mark === "manual" || isQueryBlock(block);
+
+function countSteps(blocks: readonly RunbookStep[], { file }: TestIncident): number {
+  // A postmortem can hold both the fault and its fix.
+  const ownBlocks = blocks.filter(({ isFault }) => isFault !== true || file === undefined);
+  return ownBlocks.filter((block) => block.kind === "step" || block.kind === "other" || isSkippedStep(block)).length;
+}
+
+/** Also matches the key when it's misspelled, nested, or in TOML, since ignoring it would leave a runbook untested. */
+const keyPattern = /^[\s{"']*tested[-_ ]?by["']?\s*[:=]/i;
+
+/** Returns the line that sets `testedBy` in anything that looks like front matter. */
+function findKeyLine(text: string): number | undefined {
+  const [block = ""] = /^\s*(---|\+\+\+)[ \t]*[\r\n][^]*?[\r\n]\1/.exec(text) ?? [];
+  const index = block.split(/\r\n?|\n/).findIndex((line) => keyPattern.test(line));
+  return index < 0 ? undefined : index + 1;
+}
+
+function readPass(value: unknown, { digest, steps, incident }: Pick<ValidTest, "digest" | "steps" | "incident">) {
+  const pass = parsePass(value);
+  if (pass === undefined) return { state: "not passed", pass } as const;
+  if (pass.of !== digest) return { state: "changed", pass } as const;
+  const isPossible = pass.ran <= steps && pass.restored <= incident.variations;
+  return isPossible ? ({ state: "passed", pass } as const) : ({ state: "not passed", pass: undefined } as const);
+}
+
+/** Returns `undefined` if the page doesn't ask for a test. This never runs a block. */
+export function readRunbookTest(dir: EditionDir, file: string, text: string, bookDir: string): RunbookTest | undefined {
+  if (!/tested[-_ ]?by/i.test(text)) return undefined;
+  const path = dir.resolvePath(file);
+  const { test } = splitPage(text, new PageSource(file, path, []));
+  const line = findKeyLine(text);
+  if (test === undefined && line === undefined) return undefined;
+  const location = { path, line: line ?? 1 };
+  const toInvalid = (problem: ContentError): InvalidTest => ({ file, state: "invalid", problems: [problem] });
+  if (test === undefined) {
+    const hint = 'Write "testedBy: INCIDENT", without indenting it, in front matter that starts with --- on line 1.';
+    return toInvalid(new ContentError(location, "This isn't read as testedBy, so the runbook isn't tested.", hint));
+  }
+  let incident: TestIncident;
+  try {
+    incident = findTestIncident(test.testedBy, location, dir, bookDir);
+  } catch (error) {
+    if (error instanceof ContentError) return toInvalid(error);
+    throw error;
+  }
+  const { blocks } = readRunbookPage(text, path);
+  const digest = computeTestDigest(blocks, incident.file ?? incident.name);
+  const facts = { incident, digest, steps: countSteps(blocks, incident) };
+  const { state, pass } = readPass(test.passed, facts);
+  const hint = "Remove it, or run: fieldbook edition test --record";
+  const isUnreadable = test.passed !== undefined && pass === undefined;
+  const problems = isUnreadable
+    ? [new ContentError(location, "The passed line isn't valid, so it's ignored.", hint)]
+    : [];
+  return { file, problems, state, pass, ...facts };
+}
