@@ -95,6 +95,8 @@ const ownClaimSchema = objectWithFormerKeys(
   { says: "description" },
 );
 
+const ownersProblem = "expected directories and their owners, such as pages/runbooks: ada@example.org";
+
 const editionSchema = v.strictObject({
   title: textSchema,
   /** The name in the header, at sign-in, and in email. With it, the edition has its own front page. */
@@ -103,6 +105,13 @@ const editionSchema = v.strictObject({
   logo: v.optional(textSchema),
   /** The person or team responsible for the edition. */
   owner: textSchema,
+  /** The owner of the pages that don't name one, by directory in `pages/`. */
+  owners: v.optional(
+    v.pipe(
+      v.custom((value) => !Array.isArray(value), ownersProblem),
+      v.record(v.string(), textSchema, ownersProblem),
+    ),
+  ),
   /** "fieldbook", or the directory name of a sibling edition. */
   base: v.union([v.literal("fieldbook"), keySchema], "expected fieldbook or the name of a sibling directory"),
   /** Display names for the rings. */

@@ -31,35 +31,53 @@ interface ChapterList {
   readonly parts: readonly { readonly chapters: readonly Chapter[] }[];
   /** An edition's ordinary pages. */
   readonly pages?: readonly Chapter[];
+  /** Absent for the handbook itself. */
+  readonly edition?: object | undefined;
+  readonly editionSources?: ReadonlySet<string>;
 }
 
-/** Lists upcoming reviews and source checks, earliest due date first. */
-export function dueItems({ parts, pages = [] }: ChapterList): readonly DueItem[] {
+/** Whether this book's publisher reviews a page. An edition takes on one of our chapters by signing a review of it. */
+export const isReviewedHere = ({ isEditionPage, review }: Chapter, { edition }: ChapterList): boolean =>
+  edition === undefined || isEditionPage === true || review?.isFromEdition === true;
+
+/** Lists the pages that need a first review but have no due date, because Git doesn't say when they were added. */
+export const listUndatedPages = (book: ChapterList): readonly Chapter[] =>
+  [
+    ...book.parts.flatMap((part) => part.chapters),
+    ...(book.pages ?? []).filter(({ owner }) => owner !== undefined),
+  ].filter((page) => isReviewedHere(page, book) && getReviewDueDate(page) === undefined);
+
+/** Lists upcoming reviews and source checks, earliest due date first. An edition's list leaves out the handbook's. */
+export function dueItems(book: ChapterList): readonly DueItem[] {
+  const { parts, pages = [], edition, editionSources } = book;
   const chapters = [...parts.flatMap((part) => part.chapters), ...pages];
-  const reviews = chapters.flatMap((chapter): readonly DueItem[] => {
-    const { id, title, owner, review, published } = chapter;
-    const due = getReviewDueDate(chapter);
-    const since = review?.day ?? published;
-    if (since === undefined || due === undefined) return [];
-    const owners = [owner ?? review?.by].filter((name) => name !== undefined);
-    return [
-      {
-        kind: "review",
-        due,
-        since,
-        ...(review === undefined && { isFirst: true }),
-        title,
-        id,
-        url: chapterUrl(id),
-        owners,
-      },
-    ];
-  });
+  const reviews = chapters
+    .filter((chapter) => isReviewedHere(chapter, book))
+    .flatMap((chapter): readonly DueItem[] => {
+      const { id, title, owner, review, published } = chapter;
+      const due = getReviewDueDate(chapter);
+      const since = review?.day ?? published;
+      if (since === undefined || due === undefined) return [];
+      const owners = [owner ?? review?.by].filter((name) => name !== undefined);
+      return [
+        {
+          kind: "review",
+          due,
+          since,
+          ...(review === undefined && { isFirst: true }),
+          title,
+          id,
+          url: chapterUrl(id),
+          owners,
+        },
+      ];
+    });
   const cited = new Map<string, Source>(
     chapters.flatMap((chapter) => chapter.sources.map((source) => [source.key, source])),
   );
   const checks = [...cited.values()].flatMap((source): readonly DueItem[] => {
     const { key, title, citedAs, checked } = source;
+    if (edition !== undefined && editionSources?.has(key) !== true) return [];
     const citing = chapters.filter(({ sources }) => sources.some((other) => other.key === key));
     const dates = scheduleCheck(source, citing.flatMap(({ published }) => published ?? []).toSorted()[0]);
     if (dates === undefined) return [];

@@ -5,6 +5,8 @@ import { SKIP, visit } from "unist-util-visit";
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import { ContentError } from "../content-error.ts";
 import { removeCopiedEvidence } from "../editions/copied-evidence.ts";
+import { findDirectoryOwner } from "../editions/directory-owners.ts";
+import type { DirectoryOwners } from "../editions/directory-owners.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { containsFault, findPlayableAlert } from "../extract/incident-file.ts";
 import { expandAttachment } from "../parse/attachments.ts";
@@ -65,6 +67,7 @@ export class PageReader {
   /** The tests of the files that have `testedBy`, by their paths for messages. */
   readonly tests = new Map<string, RunbookTest>();
   hasDiagrams = false;
+  owners: DirectoryOwners = new Map();
   /** The `company` and `owner` of this edition and its bases. */
   readonly companies: readonly string[];
   readonly #bookDir: string;
@@ -147,7 +150,7 @@ export class PageReader {
   #parse(dir: EditionDir, file: string, chapterId: string, vocabulary: Vocabulary) {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = this.unpublished.findStandIn(dir, file) ?? dir.readToHash(file);
-    const { frontMatter, facts, body } = splitPage(original, source);
+    const { frontMatter, facts, body } = splitPage(original, source, findDirectoryOwner(this.owners, file));
     const visible = removeHiddenText(body);
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
     const { text, lines } = translateDialects(visible.text, source, visible.lines);

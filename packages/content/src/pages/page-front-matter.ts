@@ -82,7 +82,7 @@ function toShownText(value: string, source: PageSource): string {
 }
 
 /** Splits off a page's front matter, if it has any. Other tools' keys are ignored, and an invalid value is a warning. */
-export function splitPage(original: string, source: PageSource): SplitPage {
+export function splitPage(original: string, source: PageSource, directoryOwner?: string): SplitPage {
   const text = original.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const [block = "", written = ""] = /^---[ \t]*\n([^]*?)^---[ \t]*$/my.exec(text) ?? [];
   const parsed = parseDocument(written, { logLevel: "silent" });
@@ -109,9 +109,11 @@ export function splitPage(original: string, source: PageSource): SplitPage {
     return isKnown ? line : "";
   });
   const read = (lines: readonly string[]): FrontMatter =>
-    readFrontMatter([...lines, ...textKeys.map((key) => `${key}: unset`)], source.path);
+    readFrontMatter([...lines, ...textKeys.map((key) => `${key}: unset`)], source.path, directoryOwner);
   const checked = known.some((line) => line !== "") ? source.attempt(() => read(known)) : undefined;
   const summary = getText("summary") || getText("description");
+  // An owner can sign reviews, so a mistake in the front matter mustn't hand the page to its directory's owner.
+  const owner = get("owner") === undefined ? directoryOwner : getText("owner") || undefined;
   if (hasFrontMatter) checkOtherKeys(document, yaml, source);
   const passed = get("passed");
   const hasTest = isMap(document.contents) && document.has("testedBy");
@@ -119,7 +121,7 @@ export function splitPage(original: string, source: PageSource): SplitPage {
     facts: { status: getText("status"), date: getText("date"), movedFrom: readMovedFrom(get("movedFrom"), source) },
     frontMatter: {
       ...(checked ?? (defaults ??= read([]))),
-      ...(checked?.owner !== undefined && { owner: getText("owner") || undefined }),
+      ...(owner !== undefined && { owner }),
       title: getText("title"),
       subtitle: getText("subtitle") || getText("description"),
       summary,

@@ -175,16 +175,17 @@ export const frontMatterKeys: readonly string[] = Object.keys(frontMatterSchema.
 
 /**
  * @param lines The YAML between the fences.
+ * @param directoryOwner The reviewer, if the lines have `reviewed` and no `owner`.
  * @throws ContentError
  */
-export function readFrontMatter(lines: readonly string[], path: string): FrontMatter {
+export function readFrontMatter(lines: readonly string[], path: string, directoryOwner?: string): FrontMatter {
   const { ring = "assess", reviewed, ...data } = readYaml(lines.join("\n"), frontMatterSchema, { path, firstLine: 2 });
   const locate = (key: string): SourceLocation => ({
     path,
     line: lines.findIndex((line) => line.startsWith(`${key}:`)) + 2,
   });
   checkCutHeadings(data, locate("cutHeadings"));
-  return { ...data, ring, ...parseOwnerReview(reviewed, data.owner, locate("reviewed")) };
+  return { ...data, ring, ...parseOwnerReview(reviewed, data.owner ?? directoryOwner, locate("reviewed")) };
 }
 
 function checkCutHeadings(

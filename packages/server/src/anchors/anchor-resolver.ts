@@ -58,7 +58,7 @@ export class AnchorResolver {
     this.text = text;
   }
 
-  /** Returns the `owner` in a page's front matter. */
+  /** Returns the `owner` in a page's front matter, or else its directory's. */
   findOwner(chapter: string): string | undefined {
     return this.text.pages?.find(({ id }) => id === chapter)?.owner;
   }

@@ -78,6 +78,8 @@ const pageSchema = v.object({
   owner: v.optional(v.string()),
   /** YYYY-MM-DD. */
   reviewed: v.optional(v.string()),
+  /** YYYY-MM-DD. The first review is due counting from this date. */
+  published: v.optional(v.string()),
   reviewEveryDays: v.number(),
 });
 

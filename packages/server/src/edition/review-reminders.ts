@@ -49,15 +49,21 @@ export async function closeReminders(store: Store, page: string): Promise<void> 
     await updateThread(store, reminderAuthor, id, version, update).catch(ignoreConflict);
 }
 
+/** Returns the time of a page's last review, or else of its publication. */
+function findClockStart({ reviewed, published }: PublishedPage, signedAt: number | undefined): number | undefined {
+  if (reviewed !== undefined) return Math.max(Date.parse(reviewed), signedAt ?? -Infinity);
+  return signedAt ?? (published === undefined ? undefined : Date.parse(published));
+}
+
 /** Sends one reminder for each missed due date. A review that was signed here counts before it's in the ledger. */
 export async function sendReminders(store: Store, pages: readonly PublishedPage[]): Promise<void> {
   const signed = new Map((await listReviews(store)).map(({ chapter, signedAt }) => [chapter, signedAt]));
   const rows = await toPageDatabase(store.db).selectFrom("published_page").select(["id", "reminded"]).execute();
   const reminded = new Map(rows.map((row) => [row.id, row.reminded]));
   for (const page of pages) {
-    const { id, owner, reviewed, reviewEveryDays } = page;
-    const last = Math.max(signed.get(id) ?? -Infinity, reviewed === undefined ? -Infinity : Date.parse(reviewed));
-    if (owner === undefined || last === -Infinity) continue;
+    const { id, owner, reviewEveryDays } = page;
+    const last = findClockStart(page, signed.get(id));
+    if (owner === undefined || last === undefined) continue;
     const due = toDay(last + reviewEveryDays * 24 * hourMs);
     if (due >= toDay(store.now())) {
       if (reminded.get(id) !== "") await closeReminders(store, id);

@@ -63,6 +63,35 @@ describeEachStore(({ open }) => {
     expect((await listAllReviews(store)).map(({ resetsClock }) => resetsClock)).toEqual([false, false, true]);
   });
 
+  it("reminds the owner of a first review, counting from publication, and tells nobody else", async () => {
+    const store = await open(() => Date.parse("2026-06-01"));
+    await addTeam(store);
+    const pages = Object.entries({
+      "pages/ben": { owner: "Ben", published: "2026-01-01" },
+      "pages/new": { owner: "Cy", published: "2026-05-15" },
+      "pages/reviewed": { owner: "Cy", published: "2026-01-01", reviewed: "2026-05-15" },
+      "pages/undated": { owner: "Cy" },
+    }).map(([id, dates]) => ({
+      id,
+      file: `${id}.md`,
+      title: id,
+      hash: id,
+      formerIds: [],
+      reviewEveryDays: 30,
+      ...dates,
+    }));
+    const text = buildPublishedText(Object.fromEntries(pages.map(({ id }) => [id, "Fail over."])));
+    await new AnchorResolver(store, { ...text, pages }).publish();
+    const listOverdue = async () => {
+      await sendReminders(store, pages);
+      return (await listThreads(store.db, { state: "open" })).threads.map(({ chapter }) => chapter);
+    };
+    expect(await listOverdue()).toEqual(["pages/ben"]);
+    expect(await countNews(store)).toEqual([0, 1, 0, 0]);
+    await submitReview(store, ben, warning, "Ben");
+    expect(await listOverdue()).toEqual([]);
+  });
+
   it("looks up the page's owner in the API", async () => {
     const store = await open();
     await addTeam(store);

@@ -22,11 +22,11 @@ export function listDueTasks(
   book: Book & { readonly pages?: readonly Chapter[] },
   claims: readonly Claim[],
   today: string,
-  only?: readonly Chapter[],
+  only: readonly Chapter[],
 ): readonly DueTask[] {
   const pages = [...book.parts.flatMap((part) => part.chapters), ...(book.pages ?? [])];
   const dependents = listDependents(pages, new Map(claims.map((claim) => [claim.id, claim])));
-  const selected = new Set((only ?? pages).flatMap(({ id, sources }) => [id, ...sources.map(({ key }) => key)]));
+  const selected = new Set(only.flatMap(({ id, sources }) => [id, ...sources.map(({ key }) => key)]));
   const toTask = (item: DueItem): DueTask =>
     item.kind === "review"
       ? { ...item, dependents: [] }
@@ -62,6 +62,15 @@ function formatGroup(name: string, tasks: readonly DueTask[], today: string): st
       ? [`And ${tasks.length - maxItems} more. Name a chapter, or add --json to list everything.`]
       : []),
   ].join("\n");
+}
+
+/** Explains why some pages can't be in the report, or returns an empty string. */
+export function formatUndatedPages(ids: readonly string[]): string {
+  if (ids.length === 0) return "";
+  const more = ids.length > maxItems ? [`And ${ids.length - maxItems} more.`] : [];
+  const problem = `Pages with no review and no first commit to count from: ${ids.length}.`;
+  const hint = 'Commit them to give them a due date. In a shallow clone, run "git fetch --unshallow".';
+  return `\n${[`${problem} ${hint}`, ...ids.slice(0, maxItems), ...more].join("\n")}\n`;
 }
 
 /** Formats the oldest tasks of each kind. First checks are separate, so that their backlog can't hide a stale price. */

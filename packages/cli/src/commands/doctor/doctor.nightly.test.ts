@@ -190,11 +190,18 @@ describe("fieldbook doctor --due", () => {
   });
 
   it("stays short and exits with 0 when everything is overdue", async () => {
-    const { code, out } = await runDoctor("--due", "--edition", reviewed, "--today", "2999-01-01");
+    const { code, out } = await runDoctor("--due", "--today", "2999-01-01");
     expect(code).toBe(0);
     expect(out.split("\n").length).toBeLessThan(165);
     expect(out).toContain("fieldbook docs reference/doctor");
     expect(out).toMatch(/Reviews: \d+ overdue, and 0 due[^]*And \d+ more[^]*Answer: .*\? \/.*#/);
+  });
+
+  it("leaves the handbook's own chores out of an edition's reports", async () => {
+    const due = await listDue("2999-01-01", "--edition", reviewed);
+    expect(due.map(({ id }) => id)).toEqual(["operate/ducks-in-a-row", "operate/queues"]);
+    const { out } = await runDoctor("--edition", reviewed, "--today", "2999-01-01");
+    expect(out).not.toContain("The first review was due");
   });
 
   it("gives 30 days' notice from the last review, for the named chapters only", async () => {

@@ -4,6 +4,8 @@ import {
   criteria,
   entryCriteria,
   suggestNames,
+  isReviewedHere,
+  listUndatedPages,
   reviewStatus,
   rings,
   shortfallsOf,
@@ -30,7 +32,7 @@ import { withPlaceKey } from "../../json-keys.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { readDisputes } from "./doctor-disputes.ts";
-import { formatDueReport, isDueSoon, listDueTasks } from "./doctor-due.ts";
+import { formatDueReport, formatUndatedPages, isDueSoon, listDueTasks } from "./doctor-due.ts";
 import { findUnusedClaims } from "./doctor-claims.ts";
 import type { ChapterProblem } from "./doctor-finding.ts";
 import { checkPlaceholders } from "./doctor-placeholders.ts";
@@ -71,14 +73,20 @@ export function addDoctor(
       const claims = await loadClaims();
       const { book, ...evidence } = readBookOrEdition(findEditionDir(options.edition, environment), claims);
       const context: CriteriaContext = { today, disputed, ...evidence };
-      const chapters = chooseChapters(book, names);
+      const allChapters = book.parts.flatMap((part) => part.chapters);
       if (options.due === true) {
-        const due = listDueTasks(book, claims, today, names.length === 0 ? undefined : chapters);
+        const pages = chooseChapters([...allChapters, ...(book.pages ?? [])], names);
+        const due = listDueTasks(book, claims, today, pages);
+        const undated = listUndatedPages(book).flatMap((page) => (pages.includes(page) ? [page.id] : []));
+        const report = { today, due, ...(undated.length > 0 && { undated }) };
         terminal.out(
-          options.json === true ? `${JSON.stringify({ today, due }, null, 2)}\n` : formatDueReport(due, today),
+          options.json === true
+            ? `${JSON.stringify(report, null, 2)}\n`
+            : formatDueReport(due, today) + formatUndatedPages(undated),
         );
         return;
       }
+      const chapters = chooseChapters(allChapters, names);
       const placeholders = checkPlaceholders(
         chapters,
         ({ ring }) => targetRing !== undefined || ring === "ready for production",
@@ -88,7 +96,7 @@ export function addDoctor(
           ? [
               ...placeholders,
               ...findUnusedClaims(book, chapters, claims),
-              ...checkChapters(chapters, context),
+              ...checkChapters(book, chapters, context),
               ...checkBook(book, chapters, today),
             ]
           : [...placeholders, ...findUnmetCriteria(targetRing, chapters, context)];
@@ -99,14 +107,17 @@ export function addDoctor(
         terminal.out(`${JSON.stringify(report, null, 2)}\n`);
       } else
         terminal.out(
-          formatReport(chapters, findings, { today, targetRing, checkedDisputes: options.disputes !== undefined }),
+          formatReport(book, chapters, findings, {
+            today,
+            targetRing,
+            checkedDisputes: options.disputes !== undefined,
+          }),
         );
     });
 }
 
 /** @throws UserError that suggests a similar chapter ID. */
-function chooseChapters({ parts }: Book, names: readonly string[]): readonly Chapter[] {
-  const all = parts.flatMap((part) => part.chapters);
+function chooseChapters(all: readonly Chapter[], names: readonly string[]): readonly Chapter[] {
   if (names.length === 0) return all;
   return names.map((name) => {
     const chapter = all.find(({ id }) => id === name);
@@ -132,18 +143,21 @@ const findUnmetCriteria = (
   chapters.flatMap((chapter) => shortfallsOf(chapter, context, ring).map((unmet) => toProblem(chapter, unmet, true)));
 
 /** Anything that expires is reported in every ring, even if the ring doesn't require it. So is a late first review. */
-const listExpiringCriteria = (
+function listExpiringCriteria(
+  book: Book,
   chapter: Chapter,
   today: string,
-): readonly ("claims-proved" | "review-in-date" | "sources-checked")[] =>
-  chapter.review === undefined && reviewStatus(chapter, today).overdueDays === 0
+): readonly ("claims-proved" | "review-in-date" | "sources-checked")[] {
+  if (!isReviewedHere(chapter, book)) return ["claims-proved"];
+  return chapter.review === undefined && reviewStatus(chapter, today).overdueDays === 0
     ? ["claims-proved", "sources-checked"]
     : ["claims-proved", "review-in-date", "sources-checked"];
+}
 
 /** Lists every unmet requirement, in book order. */
-const checkChapters = (chapters: readonly Chapter[], context: CriteriaContext): readonly ChapterProblem[] =>
+const checkChapters = (book: Book, chapters: readonly Chapter[], context: CriteriaContext): readonly ChapterProblem[] =>
   chapters.flatMap((chapter) => {
-    const expired = listExpiringCriteria(chapter, context.today)
+    const expired = listExpiringCriteria(book, chapter, context.today)
       .filter((criterion) => !entryCriteria[chapter.ring].includes(criterion))
       .flatMap((criterion) => criteria[criterion].find(chapter, context).map((unmet) => ({ ...unmet, criterion })));
     return [...shortfallsOf(chapter, context), ...expired].map((unmet) =>
@@ -227,7 +241,7 @@ type EvidenceState = Pick<CriteriaContext, "proofs" | "refuted" | "claims" | "pl
 function readBookOrEdition(
   edition: string | undefined,
   claims: readonly Claim[],
-): EvidenceState & { readonly book: Book } {
+): EvidenceState & { readonly book: Book & { readonly pages?: readonly Chapter[] } } {
   const getIdentity = experimentIdentities();
   const proofs = new Map<string, Evidence>();
   const refuted = new Map<string, Evidence>();
@@ -292,6 +306,7 @@ interface ReportOptions {
 }
 
 function formatReport(
+  book: Book,
   chapters: readonly Chapter[],
   findings: readonly ChapterProblem[],
   { today, targetRing, checkedDisputes }: ReportOptions,
@@ -310,6 +325,7 @@ function formatReport(
     return `${lines.join("")}${chapterCount} checked for "${targetRing}": ${end}.\n${disputes}`;
   }
   const dueSoon = chapters
+    .filter((chapter) => isReviewedHere(chapter, book))
     .map((chapter) => ({ chapter, status: reviewStatus(chapter, today) }))
     .filter(({ status: { due, overdueDays } }) => due !== undefined && overdueDays === 0 && isDueSoon(due, today))
     .map(({ chapter, status }) => `– ${chapter.path}: the next review is due by ${status.due ?? ""}.\n`);

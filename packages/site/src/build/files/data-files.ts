@@ -60,12 +60,12 @@ function buildPublishedText(book: SiteBook) {
   const revision = createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12);
   const titles = Object.fromEntries(all.map(({ id, title }) => [id, title]));
   const statements = Object.fromEntries([...claims.values()].map(({ id, description }) => [id, description]));
-  const pages = all.flatMap(({ id, title, owner, review, reviewEveryDays }) => {
+  const pages = all.flatMap(({ id, title, owner, review, published, reviewEveryDays }) => {
     const record = book.edition?.records?.get(id);
     if (record === undefined) return [];
     const { file, hash, origin, otherOrigins, predecessors, formerIds } = record;
     const history = { origin, otherOrigins, predecessors, formerIds };
-    return [{ id, title, file, hash, ...history, owner, reviewed: review?.day, reviewEveryDays }];
+    return [{ id, title, file, hash, ...history, owner, reviewed: review?.day, published, reviewEveryDays }];
   });
   const edition = book.edition && {
     pages,

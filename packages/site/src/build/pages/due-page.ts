@@ -1,6 +1,13 @@
-import { chapterUrl, criteria, dueItems, entryCriteria, rings, sourceCheckDays } from "@fieldbook/content";
+import {
+  chapterUrl,
+  criteria,
+  dueItems,
+  entryCriteria,
+  listUndatedPages,
+  rings,
+  sourceCheckDays,
+} from "@fieldbook/content";
 import type { DueItem, Ring } from "@fieldbook/content";
-import { listChaptersInOrder } from "../data/contents.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
 import { getRingName } from "../data/site-book.ts";
@@ -15,23 +22,28 @@ const renderRow = (item: DueItem): string =>
   `<tr><td><time datetime="${item.due}" data-review-due>${item.due}</time></td><td><a href="${item.url}">${escapeHtml(item.title)}</a></td>` +
   `<td>${escapeHtml(item.owners.join(", "))}</td><td>${renderLastCheck(item)}</td></tr>`;
 
-const renderTable = (caption: string, column: string, dateColumn: string, items: readonly DueItem[]): string => `
+const renderTable = (caption: string, column: string, dateColumn: string, items: readonly DueItem[]): string =>
+  items.length === 0
+    ? "<p>None are scheduled.</p>"
+    : `
 <div class="table-frame" tabindex="0" role="region" aria-label="${caption}"><table>
 <thead><tr><th>Due by</th><th>${column}</th><th>Owner</th><th>${dateColumn}</th></tr></thead>
 <tbody>${items.map(renderRow).join("\n")}</tbody>
 </table></div>`;
 
-/** Lists chapters awaiting their first review that have no due date. */
+/** Lists the pages awaiting their first review that have no due date. */
 function renderUnreviewedList(book: SiteBook): string {
-  const chapters = listChaptersInOrder(book);
-  const unreviewed = chapters.filter(({ review, published }) => review === undefined && published === undefined);
+  const unreviewed = listUndatedPages(book);
   if (unreviewed.length === 0) return "";
   const items = unreviewed.map(
     (chapter) => `<li><a href="${chapterUrl(chapter.id)}">${escapeHtml(chapter.title)}</a></li>`,
   );
-  return `<p>No human has reviewed these chapters yet, and their publication dates aren't known.</p>
+  return `<p>Nobody has reviewed these pages yet. They have no due date, because their first commit isn't in the Git history that this site was built from.</p>
 <ul>${items.join("\n")}</ul>`;
 }
+
+const editionScope = `<p>This list covers our own chapters and sources, our pages that have an owner, and the handbook's chapters
+that we've reviewed. Fieldbook's authors look after the rest.</p>`;
 
 const createRingRuleRenderer =
   (book: SiteBook) =>
@@ -53,9 +65,10 @@ export function buildDuePage(book: SiteBook): Page {
 starting when it's published. Subscribe to this as a <a href="/due.ics">calendar</a> or a
 <a href="/due.atom">feed</a>, or read it as <a href="/due.json">data</a>. An overdue review doesn't change a chapter's ring: a person decides
 that, and the <a href="/changes/">ledger</a> records who changed it and why.</p>
+${book.edition === undefined ? "" : editionScope}
 <h2 id="reviews">Reviews</h2>
-<p>To review a chapter, read it, open “Discussion” at the end, and select “Review this chapter”.</p>
-${filterByKind("review").length === 0 ? "" : renderTable("Reviews", "Chapter", "Last reviewed", filterByKind("review"))}
+<p>To review a chapter, read it, open “Discussion” at the end, and select “Review this chapter”.${book.edition === undefined ? "" : " On one of our own pages, select “Review this page”."}</p>
+${renderTable("Reviews", "Page", "Last reviewed", filterByKind("review"))}
 ${renderUnreviewedList(book)}
 <h2 id="sources-to-look-up">Sources to check</h2>
 <p>Every source needs one check. A source that can change, such as a price list or a vendor's manual, comes due again within

@@ -25,9 +25,12 @@ export const summarizeReview = ({ reviewed, due = "" }: ReviewFacts): string =>
     ? uiText.notHumanReviewed.replace(/\.$/, "")
     : `${uiText.reviewed} ${renderDate(reviewed)}, ${uiText.dueBy} ${renderDate(due, " data-review-due")}`;
 
+export const renderFirstReviewDate = ({ due }: ReviewFacts): string =>
+  due === undefined ? "" : `${uiText.firstReviewDue} ${renderDate(due, " data-review-due")}`;
+
 function describeReview(review: ReviewFacts, { id, path, isEditionPage }: Chapter): string {
   const { reviewed, reviewer = "", reviewCovers, owner, sources, due } = review;
-  const firstDue = due === undefined ? "" : ` ${uiText.firstReviewDue} ${renderDate(due, " data-review-due")}.`;
+  const firstDue = due === undefined ? "" : ` ${renderFirstReviewDate(review)}.`;
   const unreviewed = review.isDraftedByModel ? uiText.notReviewed : uiText.notHumanReviewed;
   const facts = [
     owner === undefined ? uiText.noOwner : uiText.ownedBy(owner),

@@ -15,7 +15,8 @@ export const resetsClock = (review: SignedReview): boolean => review.resetsClock
 /** Updates a page's header, unless it was built with a later review. */
 export function showInHeader({ name, signedAt }: SignedReview): void {
   const status = document.querySelector<HTMLElement>("[data-review-every]");
-  if (status === null || (status.querySelector("time")?.dateTime ?? "") > formatDate(signedAt)) return;
+  const reviewed = status?.querySelector<HTMLTimeElement>("time:not([data-review-due])")?.dateTime ?? "";
+  if (status === null || reviewed > formatDate(signedAt)) return;
   const due = makeDate(signedAt + Number(status.dataset["reviewEvery"]) * dayMs);
   status.replaceChildren(`${uiText.reviewed} `, makeDate(signedAt), `, ${uiText.dueBy} `, due, ` (${name})`);
   markIfOverdue(due);
