@@ -9,7 +9,7 @@ import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { readIncidentDir } from "./incident-dir.ts";
 import type { BundledFile } from "./incident-dir.ts";
-import { assertNoUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
+import { assertNoUnreadScript, hasUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
 import type { IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
 import { reduceDirectives } from "./reduce-directives.ts";
@@ -39,6 +39,8 @@ interface IncidentContent {
   readonly richText: RichSections;
   /** The contents of `filesDir`, sorted by path. Only `loadIncidentFile` reads them. */
   readonly files?: readonly BundledFile[];
+  /** Set if the file is an edition's page: the name that plays it, and the key that a person's pass is saved under. */
+  readonly page?: { readonly name: string; readonly key: string } | undefined;
 }
 
 type RichSections = Readonly<Record<"alert" | "whatHappened", readonly TextBlock[]>>;
@@ -165,6 +167,14 @@ export function loadIncidentFile(markdown: string, path: string, diskPath = path
   const file = parseIncidentFile(markdown, path);
   if (file.on !== "ours" || file.filesDir === undefined) return file;
   return { ...file, files: readIncidentDir(dirname(diskPath), file.filesDir, { path, line: file.faultLine }) };
+}
+
+/** Whether a file is meant to be an incident, even a broken one. A script that's only quoted as an example doesn't count. */
+export function hasIncidentScript(markdown: string): boolean {
+  // Most pages never have to be parsed.
+  if (!/(?:```|~~~).*\sfault\b/iu.test(markdown)) return false;
+  const file = readBody(markdown.replaceAll(/\r\n?/gu, "\n"));
+  return containsFault(file.tree) || hasUnreadScript(file);
 }
 
 /** Returns a file's alert, or `undefined` if `fieldbook rehearse` doesn't accept the file as an incident. */

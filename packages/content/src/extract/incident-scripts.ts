@@ -177,21 +177,33 @@ function accountsFor(node: Nodes, line: number, source: string): boolean {
   return line === start.line ? isFaultBlock(node) : isFenced;
 }
 
+function isAccountedFor(line: number, { source, tree }: MarkdownFile): boolean {
+  let result = false;
+  visit(tree, (node) => {
+    if (node.position !== undefined && accountsFor(node, line, source)) result = true;
+  });
+  return result;
+}
+
+const anyFence = /^[\s>]*(?:`{3,}|~{3,})\s*\w+\s+fault(?:\s*$|\s+[\w-]+=)/iu;
+
+/** Whether a line looks like a script's fence, but Markdown reads it as something else, such as indented code. */
+export const hasUnreadScript = (file: MarkdownFile): boolean =>
+  file.source
+    .split("\n")
+    .some((text, index) => (anyFence.test(text) || optionalFence.test(text)) && !isAccountedFor(index + 1, file));
+
 /**
  * Rejects a block, such as a check, that Markdown doesn't read as a script. Skipping it would let a harmful fix pass.
  *
  * @throws ContentError
  */
-export function assertNoUnreadScript({ source, tree }: MarkdownFile, path: string): void {
-  for (const [index, text] of source.split("\n").entries()) {
+export function assertNoUnreadScript(file: MarkdownFile, path: string): void {
+  for (const [index, text] of file.source.split("\n").entries()) {
     const kind = optionalFence.exec(text)?.[1]?.toLowerCase();
     if (kind === undefined) continue;
     const line = index + 1;
-    let isAccountedFor = false;
-    visit(tree, (node) => {
-      if (node.position !== undefined && accountsFor(node, line, source)) isAccountedFor = true;
-    });
-    if (isAccountedFor) continue;
+    if (isAccountedFor(line, file)) continue;
     const hint = `Mark it "sh fault ${kind}" with ordinary spaces, don't indent it, and put a blank line above it.`;
     throw new ContentError({ path, line }, `This ${kind} block isn't read as a script, so it would never run.`, hint);
   }

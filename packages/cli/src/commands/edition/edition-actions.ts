@@ -17,6 +17,7 @@ import { withPlaceKey } from "../../json-keys.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { storeEvidence, proveAll } from "../verify.ts";
+import { checkIncidents } from "./check-incidents.ts";
 
 export async function printBlocks(page: string, dir: string | undefined, terminal: Terminal): Promise<void> {
   const claims = await loadClaims();
@@ -46,9 +47,10 @@ export async function check(
   exitStatus: ExitStatus,
 ): Promise<void> {
   const book = await readSiteBook(dir);
-  const warnings = listPageWarnings(book);
+  const incidents = checkIncidents(dir);
+  const warnings = [...listPageWarnings(book), ...incidents.warnings];
   const own = book.parts.flatMap((part) => part.chapters).filter(({ isEditionPage }) => isEditionPage);
-  terminal.out(formatNotices(book.edition));
+  terminal.out(formatNotices(book.edition) + formatNotices(incidents));
   for (const warning of warnings) terminal.out(`${formatWarning(warning)}\n`);
   terminal.out(`${pluralize(own.length + book.pages.length, "page")}, ${pluralize(warnings.length, "warning")}.\n`);
   if (options.strict !== true || warnings.length === 0) return;

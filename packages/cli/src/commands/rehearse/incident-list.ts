@@ -1,4 +1,5 @@
 // Lists the incidents with a person's progress, and suggests the next one.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import {
   assertCanRun,
   formatAptCommand,
@@ -11,16 +12,21 @@ import {
   UnsupportedMachineError,
   wrap,
 } from "@fieldbook/rehearse";
-import type { Incident } from "@fieldbook/rehearse";
+import type { AnyIncident, Incident } from "@fieldbook/rehearse";
 import type { Environment, ExitCode } from "../../command-line.ts";
 import { getContainerCommand } from "./container/command.ts";
+import { readEditionIncidents } from "./edition-incidents.ts";
+import type { EditionIncident } from "./edition-incidents.ts";
 import { getWidth, print } from "./print.ts";
 import type { Output } from "./print.ts";
 import type { Progress } from "./progress.ts";
 
 const nameWidth = 15;
 
-const formatPassed = (incident: Incident, progress: Progress): string =>
+/** Returns the argument that plays a listed incident. */
+const formatName = ({ name, file }: AnyIncident): string => quoteForShell(file?.page?.name ?? name);
+
+const formatPassed = (incident: AnyIncident, progress: Progress): string =>
   `${progress.countPassed(incident)} of ${incident.complications.length} passed`;
 
 /** Picks the easiest of the incidents with the fewest passes, so that you meet them all before repeating one. */
@@ -29,20 +35,21 @@ const findNext = (progress: Progress): Incident | undefined =>
     .filter((incident) => progress.countPassed(incident) < incident.complications.length)
     .toSorted((a, b) => progress.countPassed(a) - progress.countPassed(b))[0];
 
-const formatNext = (next: Incident | undefined, command: string): string =>
+const formatNext = (next: AnyIncident | undefined, command: string): string =>
   next === undefined
     ? "You've passed every variation. To test your own runbook, add --runbook FILE."
-    : `Next:     ${command} ${next.name}`;
+    : `Next:     ${command} ${formatName(next)}`;
 
 /** Formats the last lines of a grade. They offer another variation of the same incident, if one is left. */
-export function formatProgress(incident: Incident, progress: Progress): string {
+export function formatProgress(incident: AnyIncident, progress: Progress): readonly string[] {
+  const summary = `Progress: ${formatName(incident)}, ${formatPassed(incident, progress)}`;
+  if (incident.file !== undefined) return incident.file.page === undefined ? [] : [summary];
   const hasMore = progress.countPassed(incident) < incident.complications.length;
-  const next = formatNext(hasMore ? incident : findNext(progress), getUserShell().command);
-  return `Progress: ${incident.name}, ${formatPassed(incident, progress)}\n${next}`;
+  return [summary, formatNext(hasMore ? incident : findNext(progress), getUserShell().command)];
 }
 
 /** Returns the reason that this machine can't run an incident, if there is one. */
-function findObstacle(incident: Incident): string | undefined {
+function findObstacle(incident: AnyIncident): string | undefined {
   try {
     assertCanRun(incident);
     return undefined;
@@ -74,12 +81,14 @@ export function formatSetup({ platform, missing, obstacle }: Setup): readonly st
 }
 
 /** Suggests the next incident. If any can't run on this machine, the `--container` command comes before the reason. */
-function formatFooter(next: Incident | undefined, containerCommand: string): readonly string[] {
+function formatFooter(next: AnyIncident | undefined, containerCommand: string): readonly string[] {
   const nativeNext = formatNext(next, getUserShell().command);
   for (const incident of new Set([next ?? incidentsByDifficulty[0]!, ...incidentsByDifficulty])) {
     const obstacle = findObstacle(incident);
     if (obstacle === undefined) continue;
-    const missing = listMissingPackages(incidents.flatMap(({ programs }) => programs));
+    // An edition's incident may need its own packages, which only its obstacle names.
+    const missing =
+      incident.file === undefined ? listMissingPackages(incidents.flatMap(({ programs }) => programs)) : [];
     const setup = formatSetup({ platform: process.platform, missing, obstacle });
     if (isInOurContainer()) return [nativeNext, "", ...setup];
     if (incident === next) {
@@ -87,9 +96,22 @@ function formatFooter(next: Incident | undefined, containerCommand: string): rea
       return [formatNext(next, containerCommand), "", reason, ...setup];
     }
     const offer = "This machine can't run some of them directly. To use Podman or Docker:";
-    return [nativeNext, "", offer, `  ${containerCommand} ${incident.name}`, "", ...setup];
+    return [nativeNext, "", offer, `  ${containerCommand} ${formatName(incident)}`, "", ...setup];
   }
   return [nativeNext];
+}
+
+/** Formats an edition's incidents. Their names are too long to share a line with their titles. */
+function formatOwn(own: readonly EditionIncident[], progress: Progress, width: number): readonly string[] {
+  if (own.length === 0) return [];
+  const indent = " ".repeat(nameWidth);
+  const lines = own.flatMap(({ name, incident, problem }) => [
+    quoteForShell(name),
+    ...(incident === undefined
+      ? [wrap(`Can't be played. ${problem}`, width, indent)]
+      : [wrap(incident.summary, width, indent), indent + formatPassed(incident, progress)]),
+  ]);
+  return ["Your edition's incidents:", "", ...lines, "", "Fieldbook's incidents:", ""];
 }
 
 export function listIncidents(
@@ -98,7 +120,16 @@ export function listIncidents(
   usesContainer: boolean,
 ): ExitCode {
   const { progress } = output;
-  const next = findNext(progress);
+  const { own, warning } = readEditionIncidents(environment);
+  if (warning !== undefined) output.terminal.err(`Warning: ${warning}\n`);
+  const playable = own.flatMap(({ incident }) => incident ?? []);
+  const next = playable.find((incident) => progress.countPassed(incident) === 0) ?? findNext(progress);
+  const ownRows = own.map(({ name, incident, problem }) => ({
+    name,
+    summary: incident?.summary,
+    passed: incident === undefined ? undefined : progress.countPassed(incident),
+    problem,
+  }));
   const containerCommand = getContainerCommand(environment);
   const rows = incidents.map((incident) => ({
     name: incident.name,
@@ -110,6 +141,7 @@ export function listIncidents(
     passed: progress.countPassed(incident),
   }));
   const lines = [
+    ...formatOwn(own, progress, getWidth(output.terminal)),
     ...incidentsByDifficulty.flatMap((incident) => [
       wrap(incident.summary, getWidth(output.terminal), incident.name.padEnd(nameWidth)),
       `${" ".repeat(nameWidth)}${incident.difficulty}, ${formatPassed(incident, progress)}`,
@@ -117,6 +149,6 @@ export function listIncidents(
     "",
     ...(usesContainer ? [formatNext(next, containerCommand)] : formatFooter(next, containerCommand)),
   ];
-  print(output, { incidents: rows }, lines.join("\n"));
+  print(output, { editionIncidents: ownRows, incidents: rows }, lines.join("\n"));
   return 0;
 }

@@ -1,4 +1,4 @@
-import type { Incident } from "@fieldbook/rehearse";
+import type { AnyIncident } from "@fieldbook/rehearse";
 import { randomInt } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
@@ -41,8 +41,12 @@ function readProgressFile(file: string): ProgressFile | undefined {
   }
 }
 
-function listPassed(passes: Passes | undefined, { name }: Incident): readonly unknown[] {
-  const entry = passes?.[name];
+/** Returns an incident's key in the file. A Markdown file that isn't an edition's page has none. */
+const findKey = ({ name, file }: AnyIncident): string | undefined => (file === undefined ? name : file.page?.key);
+
+function listPassed(passes: Passes | undefined, incident: AnyIncident): readonly unknown[] {
+  const key = findKey(incident);
+  const entry = key === undefined ? undefined : passes?.[key];
   return Array.isArray(entry) ? entry : [];
 }
 
@@ -61,12 +65,12 @@ export class Progress {
     return this.#passes ?? {};
   }
 
-  countPassed(incident: Incident): number {
+  countPassed(incident: AnyIncident): number {
     return incident.complications.length - this.#listRemaining(incident).length;
   }
 
   /** Picks a variation that hasn't been passed, or any of them if they all have. */
-  chooseSeed(incident: Incident): number {
+  chooseSeed(incident: AnyIncident): number {
     const remaining = this.#listRemaining(incident);
     const { length } = incident.complications;
     const index = remaining.length === 0 ? randomInt(length) : remaining[randomInt(remaining.length)]!;
@@ -74,18 +78,20 @@ export class Progress {
     return index + length * randomInt(100);
   }
 
-  /** Records a pass, and returns a warning if it couldn't be saved, or if it replaced a corrupt file. */
-  recordPass(incident: Incident, variation: string): string | undefined {
+  /** Records a pass at a stock incident or an edition's. Returns a warning if it couldn't be saved, or if it replaced a corrupt file. */
+  recordPass(incident: AnyIncident, variation: string): string | undefined {
+    const key = findKey(incident);
+    if (key === undefined) return undefined;
     // A rehearsal in another terminal may have ended since this one began.
     const saved = this.#read();
     this.#passes = {
       ...saved?.passes,
-      [incident.name]: [...new Set([...listPassed(saved?.passes, incident), variation])],
+      [key]: [...new Set([...listPassed(saved?.passes, incident), variation])],
     };
     const warning = "Warning: your progress wasn't saved.";
     if (this.#file === undefined) return `${warning} Set HOME or XDG_STATE_HOME.`;
     if (saved === undefined) return `${warning} Can't read ${this.#file}.`;
-    const isCorrupt = saved.isCorrupt === true || !Array.isArray(saved.passes[incident.name] ?? []);
+    const isCorrupt = saved.isCorrupt === true || !Array.isArray(saved.passes[key] ?? []);
     // It's named after its content, so that it can't replace an earlier backup.
     const backup = `${this.#file}.${hashText(saved.content.toString("latin1")).slice(0, 8)}.bak`;
     try {
@@ -103,7 +109,7 @@ export class Progress {
     return this.#file === undefined ? undefined : readProgressFile(this.#file);
   }
 
-  #listRemaining(incident: Incident): readonly number[] {
+  #listRemaining(incident: AnyIncident): readonly number[] {
     const passed = listPassed(this.#passes, incident);
     return incident.complications.flatMap(({ name }, index) => (passed.includes(name) ? [] : [index]));
   }

@@ -35,7 +35,7 @@ export async function reportResult(task: Task, result: Result, player: Player): 
     print(player, json, "");
   }
   const incident = loadIncident(task.incident);
-  if (code === 0 && task.runbook === undefined && incident.file === undefined) {
+  if (code === 0 && task.runbook === undefined) {
     const warning = player.progress.recordPass(incident, getComplication(incident, task.seeds[0]!).name);
     if (warning !== undefined) player.terminal.err(`${warning}\n`);
   }

@@ -1,0 +1,60 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+import { checkIncidents } from "./check-incidents.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const block = (marks: string, code = "true"): string => `~~~sh fault ${marks}\n${code}\n~~~\n\n`;
+/** The first block's fence is on line 5. */
+const incident = (...blocks: string[]): string => `## Alert\n\nDown.\n\n${blocks.join("")}`;
+let count = 0;
+
+function check(markdown: string) {
+  const edition = `ours-${count++}`;
+  writeTempFile(`${edition}/edition.yaml`, "title: Ours\nowner: Us\nbase: fieldbook\n");
+  const path = writeTempFile(`${edition}/pages/a.md`, markdown);
+  return { path, warnings: checkIncidents(join(dir, edition)).warnings };
+}
+
+it.each([
+  [incident(block("on=gateway")), 5, `A fault can't run on "gateway"`],
+  [block(""), 1, "There's no alert"],
+  [incident(block("setup")), 1, "There's no fault to run"],
+  [incident("!!! note\n\n    ```sh fault\n    false\n    ```"), 1, "There's no fault to run"],
+  [incident(block("", "true\nif then (")), 7, "The fault block has a syntax error"],
+  [incident(block("", "if true; then")).replaceAll("\n", "\r\n"), 6, "The fault block has a syntax error"],
+  [incident(block("check", "cat <<END\na"), block("")), 7, "The check block has a syntax error"],
+  [incident(block("on=ours"), block("setup"), block("request", "(")), 14, "The request block has a syntax error"],
+  [incident(block("on=ours"), block("setup"), block("request"), block("stored", "fi")), 18, "The stored block has"],
+  [incident(block("on=ours files=missing"), block("setup"), block("request")), 5, "missing"],
+])("reports what rehearse rejects: %j", async (markdown, line, problem) => {
+  const { path, warnings } = check(markdown);
+  expect(warnings).toMatchObject([{ line, problem: expect.stringContaining(problem) as string }]);
+  expect(warnings[0]!.path).toMatch(/^ours-\d+\/pages\/a\.md$/u);
+  const { code, err } = await runFieldbook("rehearse", path);
+  expect([code, err]).toEqual([2, expect.stringMatching(new RegExp(`a\\.md:${line}: .*${problem}`, "u"))]);
+});
+
+it("reports each block's error", () => {
+  const { warnings } = check(incident(block("", "fi"), block("setup", "done")));
+  expect(warnings.map(({ line }) => line)).toEqual([6, 10]);
+});
+
+it.each([
+  incident(block("", "cat > a <<END\nA fault's here-document can run to the end.")),
+  incident(block("", "shopt -s extglob\nrm !(a)")),
+  `Write this:\n\n\`\`\`\`md\n${block("on=gateway")}\`\`\`\`\n`,
+  `<!--\n${block("on=gateway")}-->\n`,
+  "```text fault codes\nE1\n```\n",
+  `---\ndraft: true\n---\n${block("")}`,
+])("accepts %j", (markdown) => {
+  expect(check(markdown).warnings).toEqual([]);
+});
+
+it("never runs a block", () => {
+  const marker = join(dir, "ran");
+  const code = `touch ${marker}; echo $(touch ${marker}) > ${marker}`;
+  expect(check(incident(block("", code), block("setup", code), block("check", code))).warnings).toEqual([]);
+  expect(existsSync(marker)).toBe(false);
+});

@@ -1,0 +1,54 @@
+// Decides which incident a command line names.
+import { toPageFile } from "@fieldbook/content/edition-incidents";
+import type { IncidentPage } from "@fieldbook/content/edition-incidents";
+import type { IncidentFile } from "@fieldbook/content/incident-file";
+import { suggestNames } from "@fieldbook/input";
+import { sourceDir } from "@fieldbook/installation";
+import { createFileIncident, findSyntaxErrors, incidents } from "@fieldbook/rehearse";
+import type { AnyIncident } from "@fieldbook/rehearse";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Environment } from "../../command-line.ts";
+import { UserError } from "../../terminal.ts";
+import { findIncidentPages, locatePage } from "./edition-incidents.ts";
+import { readIncidentFile, toIncidentName } from "./read-incident.ts";
+
+/** As in `testedBy`, the extension is optional, even if it's `.markdown`. */
+function findPage(name: string, pages: readonly IncidentPage[]): IncidentPage | undefined {
+  const wanted = toPageFile(name).normalize();
+  return (
+    pages.find(({ file }) => file.normalize() === wanted) ??
+    pages.find(({ file }) => file.normalize().replace(/\.\w+$/u, ".md") === wanted)
+  );
+}
+
+function findFile(argument: string, environment: Environment): IncidentFile {
+  // An incident's `files=` directory often has the same name as its page.
+  if (existsSync(argument) && !statSync(argument).isDirectory()) return readIncidentFile(argument);
+  const { pages, warning } = findIncidentPages(environment);
+  const page = findPage(argument, pages);
+  if (page !== undefined) return readIncidentFile(locatePage(page));
+  const isInEdition = pages.length > 0 || warning !== undefined;
+  const isPath = argument.includes(".") || (argument.includes("/") && !isInEdition) || existsSync(argument);
+  // Reading it gives the right error.
+  if (isPath) return readIncidentFile(argument);
+  // The examples' paths depend on how Fieldbook was installed.
+  const example = join(sourceDir, "docs", "examples", "incidents", `${argument}.md`);
+  if (existsSync(example)) return readIncidentFile(example, argument);
+  const names = [...pages.map(({ file }) => toIncidentName(file)), ...incidents.map(({ name }) => name)];
+  throw new UserError(`Unknown incident "${argument}". ${warning ?? suggestNames(argument, names)}`);
+}
+
+/**
+ * Looks for a stock incident, the user's file, the edition's page, and one of the manual's examples, in that order.
+ *
+ * @throws UserError
+ */
+export function findIncident(argument: string, environment: Environment): AnyIncident {
+  const stock = incidents.find(({ name }) => name === argument);
+  if (stock !== undefined) return stock;
+  const file = findFile(argument, environment);
+  const [error] = findSyntaxErrors(file);
+  if (error !== undefined) throw error;
+  return createFileIncident(file);
+}

@@ -1,0 +1,54 @@
+// Finds the syntax errors in a file's blocks, without running them.
+import type { IncidentFile, IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
+import { FileError } from "@fieldbook/kernel";
+import { toSingleLine } from "@fieldbook/kernel/printable";
+import { spawnSync } from "node:child_process";
+import { addProbes } from "./watch-check.ts";
+
+/** The user's environment is left out, because `BASH_ENV` would run a file, and a locale would translate the errors. */
+const runBash = (args: readonly string[], input = "") =>
+  spawnSync("bash", ["--norc", ...args], { input, encoding: "utf8", env: { PATH: process.env["PATH"] } });
+
+let hasBash: boolean | undefined;
+
+/** Whether this machine has Bash 5. The 3.2 that comes with macOS would reject scripts that the sandbox runs. */
+export const canCheckSyntax = (): boolean => (hasBash ??= runBash(["-c", "((BASH_VERSINFO >= 5))"]).status === 0);
+
+function findBashError(kind: ScriptKind, { code, line }: IncidentScript, path: string): FileError | undefined {
+  if (!canCheckSyntax()) return undefined;
+  // The blank lines give Bash's messages the file's line numbers.
+  const { status, stderr } = runBash(["-O", "extglob", "-n"], "\n".repeat(line) + code);
+  const [, errorLine, message = ""] = /: line (\d+): (?:warning: )?(.*)/u.exec(stderr) ?? [];
+  // Bash only warns about a here-document that never ends. A fault may have one, but the other blocks are rejected.
+  if (errorLine === undefined || (kind === "fault" && status === 0)) return undefined;
+  // An error at the end of the input is reported one line past it.
+  const location = { path, line: Math.min(Number(errorLine), line + code.split("\n").length) };
+  const problem = `The ${kind} block has a syntax error (${toSingleLine(message)}).`;
+  return new FileError(location, problem, "Fix it so that Bash can read the block.");
+}
+
+/** A check that can't be watched for ignored failures never gets a verdict. */
+function findUnwatchableCheck({ code, line }: IncidentScript, path: string): FileError | undefined {
+  if (addProbes(code, line) !== undefined) return undefined;
+  const problem = "The check block has syntax that we can't follow.";
+  return new FileError({ path, line }, problem, "Write it with simpler commands.");
+}
+
+/** Returns at most one error for each block, in the file's order. Without `canCheckSyntax`, it misses most of them. */
+export function findSyntaxErrors(file: IncidentFile): readonly FileError[] {
+  const own = file.on === "ours" ? file : undefined;
+  const scripts: Record<ScriptKind, IncidentScript | undefined> = {
+    setup: file.setup,
+    request: own?.request,
+    stored: own?.stored,
+    fault: { code: file.fault, line: file.faultLine },
+    check: file.check,
+  };
+  return Object.entries(scripts)
+    .flatMap(([kind, script]) => {
+      if (script === undefined) return [];
+      const error = findBashError(kind as ScriptKind, script, file.path);
+      return error ?? (kind === "check" ? findUnwatchableCheck(script, file.path) : undefined) ?? [];
+    })
+    .toSorted((a, b) => a.line - b.line);
+}
