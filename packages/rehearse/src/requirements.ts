@@ -1,12 +1,15 @@
+import { listOwnPackages } from "./file-incident/own-additions.ts";
 import type { AnyIncident } from "./incident.ts";
 import { UnsupportedMachineError } from "./machine.ts";
+import { requirePackages } from "./sandbox/debian-packages.ts";
 import { assertNamespaces } from "./sandbox/namespaces.ts";
 import { assertPrograms } from "./sandbox/programs.ts";
 import { describeOldServer } from "./sandbox/server-versions.ts";
 
 /** @throws UnsupportedMachineError with one line, if a program is missing or too old */
-export function assertRequirements({ programs, minVersion }: AnyIncident, root = ""): void {
+export function assertRequirements({ programs, minVersion, file }: AnyIncident, root = ""): void {
   assertPrograms(programs, root);
+  requirePackages(listOwnPackages(file), root);
   const problem = describeOldServer("This rehearsal", minVersion, root);
   if (problem !== undefined) throw new UnsupportedMachineError(problem);
 }

@@ -22,6 +22,11 @@ cp -RP /etc/alternatives /etc/ld.so.cache etc/
 for path in /etc/{manpath.config,groff,protocols,services}; do
   if [ -r "$path" ]; then cp -RP "$path" etc/; fi
 done
+# A JDK links to its settings in /etc. Java requires a file with passwords to be private, so those are left out.
+for dir in /etc/java*; do
+  [ -d "$dir" ] || continue
+  find "$dir" -type d ! -perm -o=rx -prune -o -type f -perm -o=r -exec cp --parents -t . {} +
+done
 
 for device in dev/{null,zero,random,urandom,tty}; do
   touch "$device"
@@ -67,4 +72,13 @@ done <> /.hosts/resize &
 
 # Our input closes however the parent ends. Then the kernel kills every process here, and frees every file.
 echo ready
-read -r _
+
+# Before that, the parent sends one line if it has added files. /srv becomes a mount point so that it can't be renamed.
+while read -r _; do
+  if [ -d /srv/files ]; then
+    mount -n --bind /srv /srv
+    mount -n --bind /srv/files /srv/files
+    mount -n --options-mode ignore -o remount,bind,ro /srv/files
+  fi
+  echo protected
+done

@@ -22,7 +22,8 @@ if [ -e /.hosts/ram-kb ]; then ram_kb=$(< /.hosts/ram-kb); fi
 for dir in etc var tmp home mnt; do mount -n --rbind "/.hosts/$host/$dir" "/$dir"; done
 for dir in /run /dev/shm /.hosts; do mount -n -t tmpfs -o size=64m,mode=755 tmpfs "$dir"; done
 mount -n -t proc proc /proc
-mkdir /run/{units,unit-state,postgresql,redis}
+mapfile -t run_dirs < /usr/local/lib/run-dirs
+mkdir -p "${run_dirs[@]}"
 if [ -s /etc/fstab ]; then mount -n -a; fi
 if [ -n "$ram_kb" ]; then
   update_meminfo
