@@ -9,6 +9,7 @@ import type { Vocabulary } from "../parse/inline.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";
 import { Advisory } from "./advisory.ts";
 import type { PageReader } from "./draft-page.ts";
+import { findOwningIncident } from "./incident-dirs.ts";
 import { describeLimit, sizeLimits } from "./page-files.ts";
 import { PageSource } from "./page-source.ts";
 import { buildPageTree, flattenTree, isSummary, readSummary } from "./page-tree.ts";
@@ -106,6 +107,11 @@ function listFiles(layers: readonly PageLayer[], reader: PageReader): Map<string
     const { pages, symlinks } = dir.listPages();
     for (const file of symlinks) skip(file, "This is a symlink", "Copy the files here.");
     for (const file of pages.filter((page) => !listed.has(page))) {
+      const incident = findOwningIncident(dir, file);
+      if (incident !== undefined) {
+        notices.push(`${dir.resolvePath(file)}: This file isn't published, because files= in ${incident} has it.`);
+        continue;
+      }
       if (dir.getSize(file) <= sizeLimits.page && unpublished.leaveOut(dir, file)) continue;
       if (/\.mdx$/i.test(file)) skip(file, "An MDX page is code", "Rename it to .md, and remove its components.");
       else if (dir.getSize(file) <= sizeLimits.page) files.set(file, dir);

@@ -5,6 +5,7 @@ import { UndecodableFileError } from "../editions/edition-dir.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { findExclusion } from "./excluded-files.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
+import { findOwningIncident } from "./incident-dirs.ts";
 import {
   isDraftSetting,
   isPrivateSetting,
@@ -76,6 +77,8 @@ function orUndecodable<Value>(read: () => Value): Value | UndecodableFileError {
  * page or its directory's settings can't be decoded, there's no way to tell, so it returns that error.
  */
 export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | UndecodableFileError | undefined {
+  const incident = findOwningIncident(dir, file);
+  if (incident !== undefined) return { cause: `files= in ${incident}`, fix: "move it out of that directory", line: 1 };
   if (file.split("/").includes("_drafts")) return "draft";
   const settings = isMarkdownFile(file) ? orUndecodable(() => readPageSettings(dir, file)) : [];
   if (settings instanceof UndecodableFileError) return settings;

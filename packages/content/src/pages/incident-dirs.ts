@@ -1,0 +1,42 @@
+/** Finds the directories that an edition's incidents name with `files=`. They're for the sandbox, not for readers. */
+import { posix } from "node:path";
+import type { EditionDir } from "../editions/edition-dir.ts";
+
+/** This doesn't parse the Markdown, because a draft or a broken incident has to keep its files private too. */
+const filesOption = /(?:```|~~~).*\bfault\b.*?\bfiles?\s*=\s*(?:["'“‘]([^"'”’\n]*)|([^\s`]+))/giu;
+
+/** A Mac or Windows finds the directory whatever its case is. */
+const toKey = (path: string): string => `${path.replace(/\/$/u, "").normalize().toLowerCase()}/`;
+
+const listNamedDirs = (dir: EditionDir, incident: string): readonly string[] =>
+  [...dir.scan(incident).matchAll(filesOption)]
+    .map(([, quoted, plain]) => toKey(posix.join(posix.dirname(incident), (quoted ?? plain!).replaceAll("\\", "/"))))
+    // An incident that hid itself would never have its error reported.
+    .filter((key) => !toKey(incident).startsWith(key));
+
+/** By edition, then by the directory that was searched: each `files=` directory's key, with its incident. */
+const cache = new WeakMap<EditionDir, Map<string, readonly (readonly [key: string, incident: string])[]>>();
+
+function search(dir: EditionDir, parent: string): readonly (readonly [string, string])[] {
+  const results = cache.get(dir) ?? cache.set(dir, new Map()).get(dir)!;
+  if (!results.has(parent)) {
+    const files =
+      parent === "pages"
+        ? dir.listPages().pages
+        : dir.list(parent).filter((file) => /\.(?:md|markdown)$/iu.test(file) && dir.has(file));
+    results.set(
+      parent,
+      files.flatMap((file) => listNamedDirs(dir, file).map((key) => [key, file] as const)),
+    );
+  }
+  return results.get(parent)!;
+}
+
+/** Returns the incident whose `files=` directory has this file, if there is one. */
+export function findOwningIncident(dir: EditionDir, file: string): string | undefined {
+  const names = file.split("/");
+  // A page can show an image from outside pages/, and an incident can be there too.
+  const others = names[0] === "pages" ? [] : names.slice(1).map((_, end) => posix.join(".", ...names.slice(0, end)));
+  const path = toKey(file);
+  return ["pages", ...others].flatMap((parent) => search(dir, parent)).find(([key]) => path.startsWith(key))?.[1];
+}
