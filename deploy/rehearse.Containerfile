@@ -10,6 +10,11 @@ RUN apt-get update && \
   etcd-client etcd-server nginx-light pgbackrest pgbouncer postgresql python3-psycopg redis-server \
   jq less lsof nano vim-tiny && \
   rm -rf /var/lib/apt/lists/*
+# The packages that an incident with on=ours names, separated by spaces. apt mustn't read a name as a pattern.
+ARG PACKAGES=
+RUN if [ -n "$PACKAGES" ]; then apt-get update && \
+  DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o APT::Cmd::Pattern-Only=true $PACKAGES && \
+  rm -rf /var/lib/apt/lists/*; fi
 COPY . /opt/fieldbook
 RUN ln -s /opt/fieldbook/lib/fieldbook.js /usr/local/bin/fieldbook
 ENV LANG=C.UTF-8 IN_REHEARSAL_CONTAINER=1

@@ -56,12 +56,12 @@ function listBundleInputs(cloneDir: string): readonly string[] {
 }
 
 /** Returns a hash that changes whenever the image would, so that an edited clone never runs a stale one. */
-export function hashContext(installation: Installation, baseImage: string): string {
+export function hashContext(installation: Installation, buildArguments: string): string {
   const files = new Map(listCopiedFiles(installation));
   if (installation.packageDir === undefined) {
     for (const file of listBundleInputs(installation.sourceDir)) files.set(file, join(installation.sourceDir, file));
   }
-  const hash = createHash("sha256").update(baseImage);
+  const hash = createHash("sha256").update(buildArguments);
   for (const [name, path] of files) hash.update(`\0${name}\0`).update(readFileSync(path));
   return hash.digest("hex").slice(0, 12);
 }

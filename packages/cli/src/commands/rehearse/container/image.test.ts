@@ -50,6 +50,17 @@ it("reports a failed build with the end of its output", async () => {
   );
 });
 
+it("builds an image for each set of an incident's packages, and names them if that fails", async () => {
+  const installation = createPackage("own");
+  const images = [[], ["g++"], ["g++", "mosquitto"]].map((packages) => describeImage(installation, {}, packages));
+  expect(new Set(images.map(({ tag }) => tag)).size).toBe(3);
+  const { environment, listCalls } = createStandIns({ docker: { build: "exit 1" } });
+  const { terminal, printed } = createTerminal();
+  await expect(buildImage({ name: "docker", environment }, images[2]!, terminal)).rejects.toThrow("packages=");
+  expect(listCalls()).toEqual([expect.stringMatching(/ --build-arg PACKAGES=g\+\+ mosquitto \.$/u)]);
+  expect(printed.err).toContain("with g++, mosquitto");
+});
+
 it("gives a package another tag if its code or base image changes", () => {
   const installation = createPackage("upgraded");
   const { tag } = describeImage(installation, {});

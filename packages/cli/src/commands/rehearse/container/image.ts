@@ -21,16 +21,22 @@ export interface Image {
   /** Replaces the Containerfile's base image. */
   readonly base: string | undefined;
   readonly installation: Installation;
+  /** An incident's own Debian packages, which its parser has validated. They get their own layer. */
+  readonly packages: readonly string[];
 }
 
-export function describeImage(installation: Installation, environment: Environment): Image {
+export function describeImage(
+  installation: Installation,
+  environment: Environment,
+  packages: readonly string[] = [],
+): Image {
   const base = environment["FIELDBOOK_BASE_IMAGE"] || undefined;
-  const tag = `localhost/fieldbook-rehearse:${version}-${hashContext(installation, base ?? "")}`;
-  return { tag, base, installation };
+  const tag = `localhost/fieldbook-rehearse:${version}-${hashContext(installation, [base ?? "", ...packages].join(" "))}`;
+  return { tag, base, installation, packages };
 }
 
-const listNotices = ({ name }: Engine): readonly string[] => [
-  `This version of Fieldbook has no image in ${name === "podman" ? "Podman" : "Docker"} yet. The first build downloads Debian's servers, and can take a few minutes.`,
+const listNotices = ({ name }: Engine, { packages }: Image): readonly string[] => [
+  `This version of Fieldbook has no image${packages.length === 0 ? "" : ` with ${packages.join(", ")}`} in ${name === "podman" ? "Podman" : "Docker"} yet. The first build downloads Debian's servers, and can take a few minutes.`,
   `The container gets no network and none of your directories. To create its hosts, it gives up its system call filter and its ${name === "podman" ? "SELinux" : "AppArmor"} confinement, and exposes the parts of /proc and /sys that are normally hidden or read-only.`,
 ];
 
@@ -45,9 +51,10 @@ interface BuildOptions {
   readonly onLine: (line: string) => void;
 }
 
-async function runBuild(engine: Engine, { tag, base }: Image, options: BuildOptions): Promise<void> {
+async function runBuild(engine: Engine, { tag, base, packages }: Image, options: BuildOptions): Promise<void> {
   const baseFlags = base === undefined ? [] : ["--build-arg", `BASE=${base}`];
-  const args = ["build", "--force-rm", "--tag", tag, "--file", "Containerfile", ...baseFlags, "."];
+  const packageFlags = packages.length === 0 ? [] : ["--build-arg", `PACKAGES=${packages.join(" ")}`];
+  const args = ["build", "--force-rm", "--tag", tag, "--file", "Containerfile", ...baseFlags, ...packageFlags, "."];
   const build = startClient(engine, args, { cwd: options.contextDir });
   const lines: string[] = [];
   for (const stream of [build.process.stdout!, build.process.stderr!]) {
@@ -63,15 +70,15 @@ async function runBuild(engine: Engine, { tag, base }: Image, options: BuildOpti
     await stopBuild(engine, build);
   } else if (exit.status !== 0) {
     const failure = describeExit(engine, "build", { ...exit, errors: lines.slice(-linesInError).join("\n") });
-    throw new UserError(
-      `Can't build the image. It needs Debian's packages and a base image, which FIELDBOOK_BASE_IMAGE can replace. ${failure}`,
-    );
+    const needs = "It needs Debian's packages and a base image, which FIELDBOOK_BASE_IMAGE can replace.";
+    const ownNeeds = packages.length === 0 ? "" : ` Each name in the incident's packages= has to be in Debian 12.`;
+    throw new UserError(`Can't build the image. ${needs}${ownNeeds} ${failure}`);
   }
 }
 
 /** @throws UserError with the engine's message */
 export async function buildImage(engine: Engine, image: Image, terminal: Terminal): Promise<void> {
-  for (const notice of listNotices(engine)) terminal.err(`${wrap(notice, getWidth(terminal))}\n\n`);
+  for (const notice of listNotices(engine, image)) terminal.err(`${wrap(notice, getWidth(terminal))}\n\n`);
   await deferSignals(async (interrupted) => {
     const tempDir = mkdtempSync(join(tmpdir(), "fieldbook-image-"));
     const contextDir = join(tempDir, "context");

@@ -1,5 +1,5 @@
 // The host's side of `fieldbook rehearse --container`.
-import { getComplication, getUserShell, loadIncident } from "@fieldbook/rehearse";
+import { getComplication, getUserShell, listOwnPackages, loadIncident } from "@fieldbook/rehearse";
 import type { Debrief } from "@fieldbook/rehearse";
 import type { Environment, ExitCode } from "../../../command-line.ts";
 import { UserError } from "../../../terminal.ts";
@@ -52,7 +52,7 @@ export async function rehearseInContainer(task: Task, player: Player, environmen
   if (task.runbook === undefined && !(terminal.interactive && process.stdin.isTTY)) {
     throw new UserError(`There's no terminal here, so add --runbook. ${manualCommandsAdvice}`);
   }
-  const image = describeImage(thisInstallation, environment);
+  const image = describeImage(thisInstallation, environment, listOwnPackages(loadIncident(task.incident).file));
   const { engine, hasImage } = await findEngine(image.tag, environment);
   if (!hasImage) await buildImage(engine, image, terminal);
   const request: Request = {
