@@ -48,6 +48,7 @@ export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "se
 
 /** A rehearsal that a person plays, with hints, `status`, and a prompt that shows whether customers are failing. */
 export class Game {
+  readonly #incident: AnyIncident;
   readonly #rehearsal: Rehearsal;
   readonly #seed: number;
   readonly #hasTraffic: boolean;
@@ -56,7 +57,8 @@ export class Game {
   #hintsTaken = 0;
   #hasSeenCause = false;
 
-  private constructor(rehearsal: Rehearsal, seed: number, hasTraffic: boolean) {
+  private constructor(incident: AnyIncident, rehearsal: Rehearsal, seed: number, hasTraffic: boolean) {
+    this.#incident = incident;
     this.#rehearsal = rehearsal;
     this.#seed = seed;
     this.#hasTraffic = hasTraffic;
@@ -69,7 +71,7 @@ export class Game {
    */
   static async start(incident: AnyIncident, seed: number, { getWidth, ...options }: GameOptions): Promise<Game> {
     const rehearsal = await Rehearsal.start(incident, seed, options);
-    const game = new Game(rehearsal, seed, options.hasTraffic === true);
+    const game = new Game(incident, rehearsal, seed, options.hasTraffic === true);
     try {
       await installPlayerCommands(rehearsal.sandbox, {
         help: () => formatBriefing(incident, getWidth()),
@@ -148,7 +150,7 @@ export class Game {
 
   #readTraffic(): Traffic {
     const { recentRequests, failingSince, pagedAt } = this.#rehearsal.recorder;
-    return { now: readClock(), requests: recentRequests, failingSince, pagedAt };
+    return { now: readClock(), requests: recentRequests, failingSince, pagedAt, noun: this.#incident.requestNoun };
   }
 
   /** An error is part of the fingerprint, since a new one also means that something changed. */

@@ -22,6 +22,12 @@ it.each([
   expect(formatPrompt(observe(pattern, silence))).toBe(expected);
 });
 
+it.each(["....", "....x", "x...x..."])('calls them requests for "%s" if the incident does', (pattern) => {
+  const traffic = { ...observe(pattern), noun: "request" } as const;
+  expect(formatPrompt(traffic)).toContain("requests");
+  expect(formatStatus(traffic, 80)).not.toMatch(/order/iu);
+});
+
 it("counts from the alert, as the debrief does, and not from the first failure", () => {
   const traffic = observe("x".repeat(20), 0, 15);
   expect(formatPrompt(traffic)).toBe("orders failing 0:05");

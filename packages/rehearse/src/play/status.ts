@@ -1,7 +1,8 @@
 // Describes what customers are seeing. Orders can succeed while data is missing, so this never says that all is well.
 import { formatElapsed } from "@fieldbook/content/runbook-steps";
-import { pluralize } from "@fieldbook/kernel/internal";
+import { capitalize, pluralize } from "@fieldbook/kernel/internal";
 import { wrap } from "../screens/wrap.ts";
+import type { RequestNoun } from "../teaching/teaching.ts";
 import { Buckets } from "../timeline/buckets.ts";
 import { drawRequests, truncate } from "../timeline/format-timeline.ts";
 import { hasFailed, healthyStreak } from "../timeline/requests.ts";
@@ -14,6 +15,8 @@ export interface Traffic {
   readonly failingSince: number | undefined;
   /** The time of the alert. The prompt counts from it, as the debrief does. */
   readonly pagedAt: number;
+  /** The default is "order". */
+  readonly noun?: RequestNoun | undefined;
 }
 
 const windowSeconds = 180;
@@ -22,31 +25,34 @@ const freshSeconds = 1.5;
 /** Requests time out well before this, so a longer silence means that the client is gone. */
 const silentSeconds = 15;
 
-const headlines = {
-  "no data": "The application isn't sending requests",
-  "orders waiting": "The latest order is still waiting for a response",
-  "taking orders": "New orders are going through",
-  "some orders failing": "Some orders are failing",
-  "orders failing": "Orders are failing",
-};
+const describeStates = (noun: RequestNoun = "order") => ({
+  silent: { prompt: "no data", headline: "The application isn't sending requests" },
+  waiting: { prompt: `${noun}s waiting`, headline: `The latest ${noun} is still waiting for a response` },
+  healthy: { prompt: `taking ${noun}s`, headline: `New ${noun}s are going through` },
+  degraded: { prompt: `some ${noun}s failing`, headline: `Some ${noun}s are failing` },
+  down: { prompt: `${noun}s failing`, headline: `${capitalize(noun)}s are failing` },
+});
 
-function findState(traffic: Traffic): readonly [keyof typeof headlines, sinceAlert?: string] {
+function findState(traffic: Traffic): readonly [keyof ReturnType<typeof describeStates>, sinceAlert?: string] {
   const { now, requests, failingSince, pagedAt } = traffic;
   const silence = now - (requests.at(-1)?.endedAt ?? -Infinity);
-  if (silence > silentSeconds) return ["no data"];
-  if (failingSince === undefined) return [silence > freshSeconds ? "orders waiting" : "taking orders"];
+  if (silence > silentSeconds) return ["silent"];
+  if (failingSince === undefined) return [silence > freshSeconds ? "waiting" : "healthy"];
   const latest = requests.slice(-healthyStreak).filter(({ startedAt }) => startedAt >= failingSince);
-  return [latest.every(hasFailed) ? "orders failing" : "some orders failing", formatElapsed(now - pagedAt)];
+  return [latest.every(hasFailed) ? "down" : "degraded", formatElapsed(now - pagedAt)];
 }
 
 /** Returns a few words for the prompt, such as "orders failing 0:42". */
-export const formatPrompt = (traffic: Traffic): string => findState(traffic).join(" ");
+export function formatPrompt(traffic: Traffic): string {
+  const [state, ...sinceAlert] = findState(traffic);
+  return [describeStates(traffic.noun)[state].prompt, ...sinceAlert].join(" ");
+}
 
 export function formatStatus(traffic: Traffic, width: number): string {
-  const { now } = traffic;
+  const { now, noun = "order" } = traffic;
   const [state, sinceAlert] = findState(traffic);
   const headline = wrap(
-    `${headlines[state]}${sinceAlert === undefined ? "" : `, ${sinceAlert} after the alert`}.`,
+    `${describeStates(noun)[state].headline}${sinceAlert === undefined ? "" : `, ${sinceAlert} after the alert`}.`,
     width,
   );
   const requests = traffic.requests.filter(({ startedAt }) => startedAt >= now - windowSeconds);
@@ -62,8 +68,8 @@ export function formatStatus(traffic: Traffic, width: number): string {
   const notes = [
     `${pluralize(failures.length, "request")} failed in the last ${formatElapsed(now - start)}.`,
     ...(latest ? [`Latest error (${formatElapsed(now - latest.endedAt)} ago): ${truncate(latest.error!, 300)}`] : []),
-    ...(state === "taking orders"
-      ? ["This only shows new orders. The grade also checks the data and what happens next."]
+    ...(state === "healthy"
+      ? [`This only shows new ${noun}s. The grade also checks the data and what happens next.`]
       : []),
   ];
   const chart = drawRequests(buckets.read().buckets, width, `${formatElapsed(now - start)} ago`, "now");

@@ -15,7 +15,7 @@ export function formatHosts({ roles, notes }: AnyIncident, width: number): strin
 /** It's the same for every complication, so that it gives none of them away. */
 export function formatBriefing(incident: AnyIncident, width = maxWidth): string {
   const commands = [
-    [incident.firstCommand, "tail /var/log/shop.log"],
+    [incident.firstCommand, `tail ${incident.requestLog ?? "/var/log/shop.log"}`],
     ["ssh HOST (from app)", "cloud status|stop|start|reboot|grow HOST", "systemctl list-units"],
     ["help (this text)", "hint", "status (recent requests)", "exit (for your grade)"],
   ];

@@ -22,7 +22,7 @@ echo "$id $name" 1<> "$dir/requests"
 
 if [ "$name" = prompt ]; then seconds=2; else seconds=20; fi
 if ! IFS= read -r -d '' -t $seconds -u 3 reply; then
-  echo "$name: the rehearsal didn't respond. Try again, or read /var/log/shop.log on app." >&2
+  echo "$name: the rehearsal didn't respond. Try again, or read the request log in /var/log on app." >&2
   exit 1
 fi
 printf '%s\n' "$reply"
