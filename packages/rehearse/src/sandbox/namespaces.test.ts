@@ -36,3 +36,12 @@ it.each([
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(getSpawnOptions().env.TERM).toBe(expected);
 });
+
+it("names emulation, and no flags, if our container's unshare is rejected as it is under QEMU", () => {
+  const message = explainNamespaceError("unshare: unshare failed: Invalid argument", false, true, true);
+  expect(message).toContain("An emulator");
+  expect(message).not.toContain("--security-opt");
+  expect(explainNamespaceError("unshare: unshare failed: Operation not permitted", false, true)).not.toContain(
+    "emulat",
+  );
+});

@@ -33,6 +33,9 @@ const appArmorAdvice = `AppArmor restricts user namespaces here, with or without
 
 const virtualMachineAdvice = `If your containers run in a virtual machine, as on a Mac, run that there, as in \`colima ssh -- ${namespaceFixes.ubuntu}\`.`;
 
+const emulationAdvice =
+  "An emulator such as QEMU causes that, so check that the image, and any FIELDBOOK_BASE_IMAGE, is for your own CPU.";
+
 /**
  * Returns one line with the reason that the namespaces failed, and what to do.
  *
@@ -47,6 +50,8 @@ export function explainNamespaceError(
   // The kernel won't mount a new /proc while part of the old one is covered, as it is in any kind of container.
   const needsFlags = !hasFlags && (isInContainer || reason.includes("mount /proc"));
   const advice = [
+    // The kernel rejects a new user namespace in a process with threads, and an emulator adds its own.
+    ...(isInContainer && reason.includes("Invalid argument") ? [emulationAdvice] : []),
     ...(needsFlags ? [containerFlagsAdvice] : []),
     ...(isRestrictedByAppArmor ? [appArmorAdvice] : []),
     ...(isRestrictedByAppArmor && isInContainer ? [virtualMachineAdvice] : []),
