@@ -6,6 +6,7 @@ import type { Override } from "./editions/override.ts";
 import type { Comparison, Decision } from "./leaders/model.ts";
 import type { Lens } from "./lens.ts";
 import type { QuotedNumber } from "./parse/quoted-number.ts";
+import type { PageTest } from "./runbook-tests/page-test.ts";
 import type { Source } from "./assemble/sources.ts";
 import type { TwoBars } from "./parse/two-bars.ts";
 import type { Calculator } from "./calculators/calculator.ts";
@@ -156,6 +157,8 @@ export interface Chapter extends FrontMatter {
   readonly overrides?: readonly Override[];
   /** Set if an edition wrote the whole page. */
   readonly isEditionPage?: true;
+  /** The tests that an edition declares with `testedBy`, for the page or its answers. */
+  readonly tests?: readonly PageTest[];
 }
 
 /** Whether the handbook wrote a block. An edition's page can include one of our answers, whose blocks name their file. */

@@ -1,19 +1,19 @@
 import { listAnswerPages } from "@fieldbook/content";
-import { renderAttribution } from "@fieldbook/site/book-text";
+import { renderAttribution, renderOwnTest } from "@fieldbook/site/book-text";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Root } from "hast";
 import { fromHtml } from "hast-util-from-html";
 
-/** Returns the HTML that says who wrote an answer, or an empty string if the heading isn't a stock answer's. */
+/** Returns the HTML that says who wrote a stock answer, or whether an edition's passed its test. It may be empty. */
 export function findAttribution(chapterId: string, headingId: string, book: SiteBook): string {
   const page = listAnswerPages(book).find(
     ({ chapter, heading }) => chapter.id === chapterId && heading.id === headingId,
   );
-  return page === undefined ? "" : renderAttribution(page, book);
+  return page === undefined ? "" : renderAttribution(page, book) + renderOwnTest(page.chapter, headingId);
 }
 
 /**
- * Says who wrote each of a chapter's stock answers, below its heading.
+ * Adds that line below the heading of each of a chapter's answers.
  *
  * @param idPrefix The prefix that the tree's IDs already have.
  */

@@ -1,4 +1,5 @@
 import { describeReview, renderChapter } from "@fieldbook/content";
+import { renderOwnTest } from "@fieldbook/site/book-text";
 import { createCodeNoteRenderer, createRunbookNoteRenderer, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import { addAttributions } from "./attributions.ts";
@@ -26,7 +27,7 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
     renderCodeNote: (code, blockId) => renderCodeNote(code, blockId, whole),
     renderRunbookNote: createRunbookNoteRenderer("paper"),
   });
-  const tree = toStaticTree(html, rules);
+  const tree = toStaticTree(renderOwnTest(whole) + html, rules);
   if (proofs === undefined) dropProofs(tree);
   else proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
   addAttributions(tree, chapter.id, book, rules.prefix);

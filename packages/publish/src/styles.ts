@@ -44,6 +44,7 @@ sup a { text-decoration: none; }
 .lens-box-title { font-weight: 700; break-after: avoid; }
 .lens-run { display: none; }
 .answer-attribution { font: 0.85em / 1.4 var(--font-interface); color: var(--ink-muted); break-after: avoid; }
+.test-status, .untested-step { font: 0.85rem / 1.4 var(--font-interface); break-after: avoid; }
 .chapter-facts { font: 0.85rem / 1.4 var(--font-interface); color: var(--ink-muted); }
 figure, svg, tr { break-inside: avoid; max-width: 100%; }
 table { border-collapse: collapse; }

@@ -9,6 +9,7 @@ export { recordedGameFile } from "./recorded-game.ts";
 export type { GamePart, RecordedCommand, RecordedGame } from "./recorded-game.ts";
 export { formatElapsed } from "./rehearsal-timeline.ts";
 export type { Timeline, TimelineCommand } from "./rehearsal-timeline.ts";
+export { isSession, promptPattern, sessionLanguages } from "./terminal-session.ts";
 
 /** A code block in a runbook. */
 export interface RunbookStep {

@@ -1,10 +1,10 @@
 import { addDays } from "../date.ts";
-import type { DueItem } from "./due.ts";
-import { describeLastCheck } from "./due.ts";
+import type { DatedItem, DueItem } from "./due.ts";
+import { describeLastCheck, isDated } from "./due.ts";
 
 /** Returns a short description of the task. */
 export const dueTask = ({ kind, title }: DueItem): string =>
-  kind === "review" ? `Review “${title}”` : `Check the source ${title}`;
+  ({ review: `Review “${title}”`, source: `Check the source ${title}`, test: `Test “${title}”` })[kind];
 
 /** The handbook's public URL without a trailing slash, or `undefined` if it's unknown at build time. */
 export type BaseUrl = string | undefined;
@@ -36,7 +36,7 @@ const formatDate = (day: string): string => day.replaceAll("-", "");
 const formatOwners = (owners: readonly string[]): string =>
   owners.length === 0 ? "" : ` ${owners.join(", ")} ${owners.length === 1 ? "is" : "are"} responsible for it.`;
 
-function formatEvent(item: DueItem, baseUrl: BaseUrl): readonly string[] {
+function formatEvent(item: DatedItem, baseUrl: BaseUrl): readonly string[] {
   const description = `${describeLastCheck(item)}${formatOwners(item.owners)}`;
   return [
     "BEGIN:VEVENT",
@@ -49,13 +49,13 @@ function formatEvent(item: DueItem, baseUrl: BaseUrl): readonly string[] {
     `SUMMARY:${escapeText(dueTask(item))}`,
     `DESCRIPTION:${escapeText(description)}`,
     ...(baseUrl === undefined ? [] : [`URL:${baseUrl}${item.url}`]),
-    `CATEGORIES:${item.kind === "review" ? "REVIEW" : "SOURCE"}`,
+    `CATEGORIES:${item.kind.toUpperCase()}`,
     "TRANSP:TRANSPARENT",
     "END:VEVENT",
   ];
 }
 
-/** Formats due items as an iCalendar feed (RFC 5545), with one all-day event each. */
+/** Formats the items that have a due date as an iCalendar feed (RFC 5545), with one all-day event each. */
 export function dueCalendar(items: readonly DueItem[], baseUrl: BaseUrl): string {
   const lines = [
     "BEGIN:VCALENDAR",
@@ -65,7 +65,7 @@ export function dueCalendar(items: readonly DueItem[], baseUrl: BaseUrl): string
     "METHOD:PUBLISH",
     "NAME:Fieldbook: upcoming reviews",
     "X-WR-CALNAME:Fieldbook: upcoming reviews",
-    ...items.flatMap((item) => formatEvent(item, baseUrl)),
+    ...items.filter(isDated).flatMap((item) => formatEvent(item, baseUrl)),
     "END:VCALENDAR",
   ];
   return lines.map((line) => `${fold(line)}\r\n`).join("");

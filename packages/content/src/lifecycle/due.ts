@@ -3,17 +3,10 @@ import { chapterUrl } from "../chapter.ts";
 import { getReviewDueDate } from "../parse/front-matter.ts";
 import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
+import type { TestStatus } from "../runbook-tests/page-test.ts";
 import { scheduleCheck } from "./source-schedule.ts";
 
-/** A review or source check with a due date. */
-export interface DueItem {
-  readonly kind: "review" | "source";
-  /** The due date (inclusive), as YYYY-MM-DD. */
-  readonly due: string;
-  /** The date of the last review or check. With `isFirst`, the date its clock started. */
-  readonly since: string;
-  /** Set if it has never been reviewed or checked. */
-  readonly isFirst?: true;
+interface DueSubject {
   /** The chapter or source title. */
   readonly title: string;
   /** The chapter ID or source key. */
@@ -26,6 +19,28 @@ export interface DueItem {
    */
   readonly owners: readonly string[];
 }
+
+/** A review, a source check, or a runbook's test, with a due date. */
+export interface DatedItem extends DueSubject {
+  readonly kind: "review" | "source" | "test";
+  /** The due date (inclusive), as YYYY-MM-DD. */
+  readonly due: string;
+  /** The date of the last review, check, or pass. With `isFirst`, the date its clock started. */
+  readonly since: string;
+  /** Set if it has never been reviewed or checked. */
+  readonly isFirst?: true;
+}
+
+/** A runbook without a current pass. It's due now, so it has no dates. */
+interface UnpassedTest extends DueSubject {
+  readonly kind: "test";
+  readonly due?: undefined;
+  readonly state: Exclude<TestStatus["state"], "passed">;
+}
+
+export type DueItem = DatedItem | UnpassedTest;
+
+export const isDated = (item: DueItem): item is DatedItem => item.due !== undefined;
 
 interface ChapterList {
   readonly parts: readonly { readonly chapters: readonly Chapter[] }[];
@@ -47,13 +62,27 @@ export const listUndatedPages = (book: ChapterList): readonly Chapter[] =>
     ...(book.pages ?? []).filter(({ owner }) => owner !== undefined),
   ].filter((page) => isReviewedHere(page, book) && getReviewDueDate(page) === undefined);
 
-/** Lists upcoming reviews and source checks, earliest due date first. An edition's list leaves out the handbook's. */
+const listTests = ({ tests = [], owner }: Chapter): readonly DueItem[] =>
+  tests.map(({ id, title, status }) => {
+    const subject = {
+      kind: "test",
+      title,
+      id,
+      url: chapterUrl(id),
+      owners: owner === undefined ? [] : [owner],
+    } as const;
+    return status.state === "passed"
+      ? { ...subject, due: status.due, since: status.pass.on }
+      : { ...subject, state: status.state };
+  });
+
+/** Lists upcoming reviews, source checks, and tests, earliest due date first. An edition's list leaves out the handbook's. */
 export function dueItems(book: ChapterList): readonly DueItem[] {
   const { parts, pages = [], edition, editionSources } = book;
   const chapters = [...parts.flatMap((part) => part.chapters), ...pages];
   const reviews = chapters
     .filter((chapter) => isReviewedHere(chapter, book))
-    .flatMap((chapter): readonly DueItem[] => {
+    .flatMap((chapter): readonly DatedItem[] => {
       const { id, title, owner, review, published } = chapter;
       const due = getReviewDueDate(chapter);
       const since = review?.day ?? published;
@@ -75,7 +104,7 @@ export function dueItems(book: ChapterList): readonly DueItem[] {
   const cited = new Map<string, Source>(
     chapters.flatMap((chapter) => chapter.sources.map((source) => [source.key, source])),
   );
-  const checks = [...cited.values()].flatMap((source): readonly DueItem[] => {
+  const checks = [...cited.values()].flatMap((source): readonly DatedItem[] => {
     const { key, title, citedAs, checked } = source;
     if (edition !== undefined && editionSources?.has(key) !== true) return [];
     const citing = chapters.filter(({ sources }) => sources.some((other) => other.key === key));
@@ -94,13 +123,25 @@ export function dueItems(book: ChapterList): readonly DueItem[] {
       },
     ];
   });
-  return [...reviews, ...checks].toSorted((a, b) => compare(a.due, b.due) || compare(a.id, b.id));
+  return [...reviews, ...checks, ...chapters.flatMap(listTests)].toSorted(
+    (a, b) => compare(a.due ?? "", b.due ?? "") || compare(a.id, b.id),
+  );
 }
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
+const unpassedReasons: Readonly<Record<UnpassedTest["state"], string>> = {
+  "not passed": "Hasn't passed in the sandbox.",
+  changed: "The steps or the incident changed since the last pass.",
+  invalid: "Can't be tested, because testedBy doesn't name a playable incident.",
+};
+
+const pastVerbs = { review: "reviewed", source: "checked", test: "passed" };
+
 /** Returns a sentence such as "Last reviewed on 2026-12-03." */
-export function describeLastCheck({ kind, since, isFirst }: DueItem): string {
+export function describeLastCheck(item: DueItem): string {
+  if (!isDated(item)) return unpassedReasons[item.state];
+  const { kind, since, isFirst } = item;
   if (isFirst) return kind === "review" ? `Published on ${since}, and not reviewed yet.` : "Not checked yet.";
-  return `Last ${kind === "review" ? "reviewed" : "checked"} on ${since}.`;
+  return `Last ${pastVerbs[kind]} on ${since}.`;
 }

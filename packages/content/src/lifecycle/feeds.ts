@@ -4,7 +4,7 @@ import { chapterUrl } from "../chapter.ts";
 import { dueTask } from "./calendar.ts";
 import type { BaseUrl } from "./calendar.ts";
 import type { DueItem } from "./due.ts";
-import { describeLastCheck } from "./due.ts";
+import { describeLastCheck, isDated } from "./due.ts";
 import type { Ledger, LedgerEntry } from "./ledger.ts";
 
 export interface DatedEntry {
@@ -56,12 +56,12 @@ export function formatFeed(
   });
 }
 
-/** Formats due items as a feed. Each entry is dated by its last review or check. */
+/** Formats the items that have a due date as a feed. Each entry is dated by its last review, check, or pass. */
 export const dueFeed = (items: readonly DueItem[], baseUrl: BaseUrl): string =>
   formatFeed(
     "Fieldbook: upcoming reviews",
     "/due.atom",
-    items.map((item) => ({
+    items.filter(isDated).map((item) => ({
       name: `${item.kind} ${item.id} ${item.due}`,
       title: `${dueTask(item)} by ${item.due}`,
       url: item.url,

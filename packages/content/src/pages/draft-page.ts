@@ -17,6 +17,7 @@ import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
 import { readRunbookTest } from "../runbook-tests/runbook-test.ts";
 import type { RunbookTest } from "../runbook-tests/runbook-test.ts";
+import { labelIfUntested } from "../runbook-tests/untested-label.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix } from "./embedded-html.ts";
@@ -168,7 +169,10 @@ export class PageReader {
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
     markFullSizeImages(tree);
     const test = readRunbookTest(dir, file, original, this.#bookDir);
-    if (test !== undefined) this.tests.set(source.path, test);
+    if (test !== undefined) {
+      this.tests.set(source.path, test);
+      rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node), node] : [node]));
+    }
     this.warnings.push(...(test?.problems ?? []));
     return { tree, context, frontMatter, facts, original, visible: visible.text };
   }

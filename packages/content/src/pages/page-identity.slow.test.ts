@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { formatWarning } from "../content-error.ts";
 import { EditionDir } from "../editions/edition-dir.ts";
 import { assemble, paths, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
-import { dueItems } from "../lifecycle/due.ts";
+import { dueItems, isDated } from "../lifecycle/due.ts";
 import { readCommits } from "./git-log.ts";
 import { findPageId } from "./page-identity.ts";
 import { assignPageIds, toPageId } from "./page-ids.ts";
@@ -375,7 +375,9 @@ it("starts an owned page's review clock at its first commit, through edits and r
   start({ "pages/a.md": owned, "pages/operate/ours.md": "# Ours\n" }, "pages: [{ add: operate/ours, why: Ours. }]");
   move("a.md", "b.md", `${owned}\nMore.\n`);
   commit("09");
-  const items = dueItems(read().book).filter(({ isFirst }) => isFirst);
+  const items = dueItems(read().book)
+    .filter(isDated)
+    .filter(({ isFirst }) => isFirst);
   expect(items.filter(({ id }) => id.startsWith("pages/") || id === "operate/ours")).toMatchObject([
     { id: "operate/ours", since: "2026-03-01" },
     { id: "pages/b", since: "2026-03-01", due: "2026-08-28", owners: ["Ops"] },

@@ -42,6 +42,8 @@ interface EditionFacts {
   /** Such as a decision record's "superseded". */
   readonly status?: string | undefined;
   readonly date?: string | undefined;
+  /** The status of the page's test, as Markdown. Empty if it has none. */
+  readonly testNote?: string;
 }
 
 /** The text form of a claim. */
@@ -225,6 +227,7 @@ export function renderChapterMarkdown(
       ...toComments(formatHeadingNotes({ company: author?.company, editedBy: getEditedBy(), errors: chapter.errors })),
       note("Review status", describeReview(chapter)),
       ...(author === undefined ? [] : [note("Written by", describeAuthor(author))]),
+      ...toComments(author?.testNote ?? ""),
       ...pageOverrides.map((override) => note("Edition page", formatOverride(override))),
       ...listOpening(chapter).map((line) => paragraph(textNode(line))),
       ...blocks.flatMap((block, index) => annotateHeading(markEdition(toNodesWithNote(block), index, blocks), block)),

@@ -2,6 +2,5 @@
 export { EditionDir } from "../editions/edition-dir.ts";
 export { formatPassLine, setPass } from "./pass-record.ts";
 export type { PassRecord } from "./pass-record.ts";
-export type { TestStatus } from "./published-tests.ts";
 export { isSkippedStep, readRunbookTest } from "./runbook-test.ts";
 export type { RunbookTest, ValidTest } from "./runbook-test.ts";

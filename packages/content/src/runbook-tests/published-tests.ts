@@ -1,32 +1,21 @@
 /** Matches the tests in an edition's files to the pages that its readers see. */
+import { toSingleLine } from "@fieldbook/kernel/printable";
 import { listAnswerPages } from "../answers/answer-pages.ts";
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Chapter } from "../chapter.ts";
 import { addDays } from "../date.ts";
 import type { Override } from "../editions/override.ts";
-import type { PassRecord } from "./pass-record.ts";
+import type { PageTest, TestStatus } from "./page-test.ts";
 import type { RunbookTest } from "./runbook-test.ts";
 
 /** A failure in CI doesn't change the page, so an old pass may no longer be true. */
 export const passLifetimeDays = 90;
 
-/** What a page may say about its test. It has nothing from the incident, which may be a draft. */
-export type TestStatus =
-  | { readonly state: "invalid" | "not passed" | "changed" }
-  | {
-      readonly state: "passed";
-      readonly pass: PassRecord;
-      readonly steps: number;
-      readonly variations: number;
-      /** The day when it has to be tested again. */
-      readonly due: string;
-    };
-
 /** @param isPatched Whether the page has other text than its file, which is all that a test runs. */
 function toStatus(test: RunbookTest, isPatched: boolean): TestStatus {
   if (test.state !== "passed") return { state: test.state };
   if (isPatched) return { state: "changed" };
-  const pass = test.pass!;
+  const pass = { ...test.pass!, with: test.pass!.with && toSingleLine(test.pass!.with) };
   const due = addDays(pass.on, passLifetimeDays);
   return { state: "passed", pass, steps: test.steps, variations: test.incident.variations, due };
 }
@@ -41,26 +30,32 @@ function isAnswerPatched({ chapter: { overrides = [] }, body }: AnswerPage, own:
 }
 
 /**
- * Returns the status of each published page or answer that has `testedBy`, by its ID.
+ * Returns a function that adds its tests to a page or a chapter. Rendered text is reused as long as its chapter is the
+ * same, so the status has to be part of the chapter.
  *
  * @param tests By the file's path for messages, which starts with its edition's name.
  */
-export function listTestStatuses(
+export function createTestMatcher(
   tests: ReadonlyMap<string, RunbookTest>,
   chapters: readonly Chapter[],
-  pages: readonly Chapter[],
-): ReadonlyMap<string, TestStatus> {
-  const statuses = new Map<string, TestStatus>();
-  if (tests.size === 0) return statuses;
-  for (const { id, path, overrides = [] } of [...chapters, ...pages]) {
+): (page: Chapter) => Chapter {
+  if (tests.size === 0) return (page) => page;
+  const answers = Map.groupBy(listAnswerPages({ parts: [{ chapters }] }), ({ chapter }) => chapter.id);
+  const findPageTest = ({ id, title, path, overrides = [] }: Chapter): readonly PageTest[] => {
     const test = tests.get(path);
     const isPatched = overrides.some(({ target }) => target === "block");
-    if (test !== undefined) statuses.set(id, toStatus(test, isPatched));
-  }
-  for (const page of listAnswerPages({ parts: [{ chapters }] })) {
-    const own = page.body.findLast(({ override }) => override?.file !== undefined)?.override;
+    return test === undefined ? [] : [{ id, title, status: toStatus(test, isPatched) }];
+  };
+  const findAnswerTest = (page: AnswerPage): readonly PageTest[] => {
+    const { id, heading, body } = page;
+    const own = body.findLast(({ override }) => override?.file !== undefined)?.override;
     const test = own && tests.get(own.location.path);
-    if (test !== undefined) statuses.set(page.id, toStatus(test, isAnswerPatched(page, own!)));
-  }
-  return statuses;
+    if (test === undefined) return [];
+    const blockIds = [heading, ...body].map((block) => block.id);
+    return [{ id, title: heading.text, blockIds, status: toStatus(test, isAnswerPatched(page, own!)) }];
+  };
+  return (page) => {
+    const found = [...findPageTest(page), ...(answers.get(page.id) ?? []).flatMap(findAnswerTest)];
+    return found.length === 0 ? page : { ...page, tests: found };
+  };
 }

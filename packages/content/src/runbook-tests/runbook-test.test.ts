@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { beforeEach, expect, it } from "vitest";
 import { EditionDir } from "../editions/edition-dir.ts";
 import { assemble, findChapter, head, paths, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
+import type { TestStatus } from "./page-test.ts";
 import { setPass } from "./pass-record.ts";
 import { readRunbookTest } from "./runbook-test.ts";
 import type { RunbookTest, ValidTest } from "./runbook-test.ts";
@@ -64,6 +65,12 @@ const read = (text: string): RunbookTest | undefined =>
 function record(text: string, counts = {}): string {
   const { digest } = read(text) as ValidTest;
   return setPass(text, { on: "2027-01-05", ran: 2, restored: 1, of: digest, ...counts }, file);
+}
+
+function listStatuses(dir?: string): Record<string, TestStatus> {
+  const { parts, pages } = assemble(dir);
+  const tests = [...parts.flatMap(({ chapters }) => chapters), ...pages].flatMap((page) => page.tests ?? []);
+  return Object.fromEntries(tests.map(({ id, status }) => [id, status]));
 }
 
 beforeEach(() => {
@@ -182,8 +189,8 @@ it("gives each published page its status, and reports a name that leads nowhere"
   write(file, record(runbook, { with: "PostgreSQL 15.18, PgBouncer 1.18.0" }));
   write("pages/lost.md", record(runbook).replace("postmortems/locked", "gone"));
   write("pages/draft.md", runbook.replace("---\n", "---\ndraft: true\n"));
-  const { tests, warnings } = assemble();
-  expect(Object.fromEntries(tests!)).toEqual({
+  const { warnings } = assemble();
+  expect(listStatuses()).toEqual({
     "pages/lost": { state: "invalid" },
     "pages/unlock": { state: "passed", pass: expect.any(Object), steps: 4, variations: 1, due: "2027-04-05" },
   });
@@ -195,8 +202,8 @@ it("doesn't show a base's pass for steps that another edition changed", () => {
   const child = join(paths.tmp, "child");
   const childHead = head.replace("fieldbook", "ours").replace("Our", "Their");
   write("edition.yaml", childHead, child);
-  expect(assemble(child).tests!.get("operate/unlock")?.state).toBe("passed");
+  expect(listStatuses(child)["operate/unlock"]?.state).toBe("passed");
   const { id } = findChapter(assemble(), "operate/unlock")!.blocks.find(({ kind }) => kind === "code")!;
   write("edition.yaml", `${childHead}blocks:\n  - hide: operate/unlock#${id}\n    why: Not here.\n`, child);
-  expect(assemble(child).tests!.get("operate/unlock")?.state).toBe("changed");
+  expect(listStatuses(child)["operate/unlock"]?.state).toBe("changed");
 });

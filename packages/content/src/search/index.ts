@@ -3,7 +3,7 @@ export { removeCodeBlocks } from "./code-fences.ts";
 export { groupHits } from "./company-rank.ts";
 export { findExcerpt } from "./excerpt.ts";
 export type { ExcerptPart } from "./excerpt.ts";
-export { formatHeadingNotes } from "./heading-notes.ts";
+export { formatAnnotation, formatHeadingNotes } from "./heading-notes.ts";
 export { SectionIndex } from "./section-index.ts";
 export type { StoredSections } from "./section-index.ts";
 export { findOverrides, putMatchesFirst } from "./overrides.ts";

@@ -22,6 +22,8 @@ interface SectionName {
   readonly isDemoted?: true;
   /** Set for an emergency's answer and its subsections. */
   readonly isEmergency?: true;
+  /** Whether an edition's runbook has passed its test, in a few sentences. Each of its sections has it. */
+  readonly testStatus?: string;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -109,18 +111,24 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
   const isDemoted = demotedStatus.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
   let isEmergency = false;
+  const readTest = (text: string): string | undefined =>
+    readAnnotations(text.includes("<!-- Test: ") ? removeCodeBlocks(text) : "", "Test")[0];
+  const pageTest = readTest(intro.markdown);
+  let testStatus = pageTest;
   return sections.map((section, index) => {
     const notes = readHeadingNotes(section.markdown);
     const id = section === intro ? page : `${page}#${takeAnchor(section.heading, notes.id)}`;
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     if (section.depth <= 3) isEmergency = notes.isEmergency;
+    if (section.depth <= 3) testStatus = readTest(section.markdown) ?? pageTest;
     // A site's pages may have no notes, and then only its position marks an answer.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
       ? { company: author, ...(isDemoted && { isDemoted }) }
       : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
     const answer = isAnswer && { isAnswer, ...(source && { subsections: joinSubsections(sections, index) }) };
-    return { id, ...section, title: intro.heading, ...answer, ...source, ...(isEmergency && { isEmergency }) };
+    const marks = { ...(isEmergency && { isEmergency }), ...(testStatus !== undefined && { testStatus }) };
+    return { id, ...section, title: intro.heading, ...answer, ...source, ...marks };
   });
 }
 
@@ -181,7 +189,7 @@ export const removeAnnotations = (markdown: string, showsAttribution = false): s
     .map(({ markdown: text, code }) =>
       code === undefined
         ? removeHeadingNotes(text)
-            .replaceAll(/^<!-- (?:Question|Renamed|Search): .* -->\r?\n/gm, "")
+            .replaceAll(/^<!-- (?:Question|Renamed|Search|Test): .* -->\r?\n/gm, "")
             .replaceAll(attributionComment, (comment) => (showsAttribution ? toParagraph(comment) : ""))
         : text,
     )
@@ -189,7 +197,7 @@ export const removeAnnotations = (markdown: string, showsAttribution = false): s
 
 /** A model's omissions name exactly the topics that a section doesn't cover, and the other notes repeat on many pages. */
 const unsearchedLines =
-  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Test status|Settings block|Written by|Accepted decision):.*|<!--.*|[-|: ]+)$/gm;
+  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Test status|Settings block|Written by|Accepted decision):.*|[ >]*\*\*Not tested\.\*\*|<!--.*|[-|: ]+)$/gm;
 
 const toPlainText = (markdown: string): string =>
   stripInlineMarkup(markdown)
@@ -257,6 +265,7 @@ export function toSearchEntry(section: Section): SearchEntry {
     heading,
     ...(company !== undefined && { company, isOverride, isDemoted }),
     ...(isEmergency && { isEmergency }),
+    ...(section.testStatus !== undefined && { testStatus: section.testStatus }),
     text: toPlainText(joinWrappedLines(flattenQuotes(body.replaceAll(editionMarks, "")))),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

@@ -1,24 +1,13 @@
 // Finds the commands in a code block that has `$ ` prompts.
+import { promptPattern } from "@fieldbook/content/runbook-steps";
 import { spawnSync } from "node:child_process";
 import { UnsupportedMachineError } from "../machine.ts";
-
-export const sessionLanguages: ReadonlySet<string> = new Set([
-  "console",
-  "terminal",
-  "shell-session",
-  "sh-session",
-  "shellsession",
-]);
-
-const promptPattern = /^\s*\$(?:\s+|$)/u;
 
 /** `db1$ `, `[root@db1 ~]# `, `shop=# `, `127.0.0.1:6379> `, or an indented `$ `. */
 const otherPromptPattern = /^\s*(?:\[[^\]]+\] ?[$#]|[a-z][\w.@:~/=*-]*[$#>]|[\d.]+:\d+>|\$) +\S/iu;
 
 /** After one of these, a line that starts with `# ` may be a command instead of a comment. */
 const loginPattern = /^(?:sudo +(?:-[is]|bash)|(?:sudo +)?su(?: +-)?(?: +\w+)?|ssh +\S+) *$/u;
-
-export const hasPrompt = (code: string): boolean => code.split("\n").some((line) => promptPattern.test(line));
 
 /** Asks Bash whether it would wait for another line, as in an open quote, heredoc, or loop. `-n` runs nothing. */
 function isUnfinished(command: string): boolean {

@@ -2,12 +2,13 @@ import { bookDir } from "@fieldbook/book/dir";
 import { getAnswerFile, parseAnswerFile } from "@fieldbook/content/answer-file";
 import { readRunbookPage } from "@fieldbook/content/rehearsals";
 import type { RunbookNote } from "@fieldbook/content/rehearsals";
+import { isSession } from "@fieldbook/content/runbook-steps";
 import type { RunbookStep } from "@fieldbook/content/runbook-steps";
 import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AnyIncident, Incident } from "../incident.ts";
-import { hasPrompt, removePrompts, sessionLanguages } from "./prompts.ts";
+import { removePrompts } from "./prompts.ts";
 import type { Commands } from "./prompts.ts";
 import { explainUnrunBlock } from "./untested.ts";
 
@@ -18,8 +19,7 @@ export type Step = RunbookStep & Commands;
 function toStep(block: RunbookStep): Step {
   if (block.mark === "manual") return block;
   if (block.kind === "step") return { ...block, ...removePrompts(block.code, false) };
-  const mayBeSession = block.language === "" || sessionLanguages.has(block.language);
-  if (!mayBeSession || !hasPrompt(block.code)) return block;
+  if (!isSession(block)) return block;
   return { ...block, kind: "step", ...removePrompts(block.code, true) };
 }
 

@@ -1,8 +1,8 @@
 // Notices when part of a step couldn't run, which leaves the runbook without a verdict.
+import { sessionLanguages } from "@fieldbook/content/runbook-steps";
 import type { RunbookStep } from "@fieldbook/content/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
 import type { WatchedResult } from "./watched-result.ts";
-import { sessionLanguages } from "./prompts.ts";
 
 /** The reason that a step can't count toward a pass. */
 interface StepProblem {

@@ -14,6 +14,7 @@ export { renderBridge } from "./sections/bridge.ts";
 export { findRecall, planRecall } from "./data/recall.ts";
 export { renderPrintedRecall } from "./sections/recall-section.ts";
 export { renderTakeaways } from "./sections/takeaways.ts";
+export { renderOwnTest } from "./sections/test-status.ts";
 export { drawTimeline } from "./sections/rehearsal-timeline.ts";
 export { readDebriefStyles } from "./debrief-styles.ts";
 export { Markup, markup } from "../drawing/dashboard/markup.ts";

@@ -191,8 +191,11 @@ export function readSection(docs: Docs, id: string, showsAttribution = false): s
   const notes = needsLabel
     ? pageNotes.map((note) => note.replace(/^\*\*Review status:\*\*/, "$& (the handbook's text only)"))
     : pageNotes;
+  const { testStatus } = sections[0]!;
+  const needsTest = testStatus !== undefined && !/^\*\*Test status:/m.test(removeCodeBlocks(sections[0]!.markdown));
   return [
     text,
+    ...(needsTest ? [`**Test status:** ${testStatus}`] : []),
     ...describeOverrides(docs, intro.id, sections),
     ...(sections[0] === intro ? [] : notes),
     ...(needsLabel ? [`**Includes text from:** ${company}`] : []),

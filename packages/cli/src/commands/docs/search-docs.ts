@@ -11,6 +11,7 @@ interface Result {
   readonly heading: string;
   readonly company?: string | undefined;
   readonly excerpt: string;
+  readonly testStatus?: string | undefined;
   /** The pasted error message, as the answer lists it. */
   readonly explains?: string | undefined;
   /** Set on an override that's listed because another result is from its chapter. It may not match the question. */
@@ -23,10 +24,10 @@ export const addLabel = (title: string, company: string | undefined): string =>
   company === undefined ? title : `[${company}] ${title}`;
 
 function toResult(entry: SearchEntry, text: string): Result {
-  const { id, heading, warning, company } = entry;
+  const { id, heading, warning, company, testStatus } = entry;
   // A program that only reads the excerpt needs the warning too.
   const excerpt = warning === undefined ? text : `${text}\n${warning}`;
-  return { id, title: formatSectionTitle(entry), heading, company, excerpt };
+  return { id, title: formatSectionTitle(entry), heading, company, excerpt, testStatus };
 }
 
 function describeHit(hit: SearchHit): Result {
@@ -36,8 +37,8 @@ function describeHit(hit: SearchHit): Result {
 
 const describeOverride = (entry: SearchEntry): Result => ({ ...toResult(entry, entry.change!), related: true });
 
-const formatResult = ({ heading, company, id, explains, excerpt }: Result): string =>
-  [addLabel(heading, company), id, explains && `Explains: ${explains}`, ...excerpt.split("\n")]
+const formatResult = ({ heading, company, id, explains, excerpt, testStatus }: Result): string =>
+  [addLabel(heading, company), id, explains && `Explains: ${explains}`, ...excerpt.split("\n"), testStatus]
     .filter(Boolean)
     .join("\n  ");
 

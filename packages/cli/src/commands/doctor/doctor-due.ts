@@ -1,5 +1,5 @@
-/** `fieldbook doctor --due`: the reviews and source checks to do next. */
-import { describeLastCheck, dueItems, listDependents } from "@fieldbook/content";
+/** `fieldbook doctor --due`: the reviews, source checks, and runbook tests to do next. */
+import { describeLastCheck, dueItems, isDated, listDependents } from "@fieldbook/content";
 import type { Book, Chapter, Dependent, DueItem } from "@fieldbook/content";
 import type { Claim } from "@fieldbook/lab";
 
@@ -7,11 +7,11 @@ const noticeDays = 30;
 const maxItems = 10;
 const maxAnswers = 3;
 
-interface DueTask extends DueItem {
+type DueTask = DueItem & {
   /** A source's own URL. */
   readonly link?: string;
   readonly dependents: readonly Dependent[];
-}
+};
 
 /** Whether a date has passed or is near. */
 export const isDueSoon = (due: string, today: string): boolean =>
@@ -26,13 +26,19 @@ export function listDueTasks(
 ): readonly DueTask[] {
   const pages = [...book.parts.flatMap((part) => part.chapters), ...(book.pages ?? [])];
   const dependents = listDependents(pages, new Map(claims.map((claim) => [claim.id, claim])));
-  const selected = new Set(only.flatMap(({ id, sources }) => [id, ...sources.map(({ key }) => key)]));
+  const selected = new Set(
+    only.flatMap(({ id, sources, tests = [] }) => [
+      id,
+      ...sources.map(({ key }) => key),
+      ...tests.map((test) => test.id),
+    ]),
+  );
   const toTask = (item: DueItem): DueTask =>
-    item.kind === "review"
+    item.kind !== "source"
       ? { ...item, dependents: [] }
       : { ...item, link: book.sources.get(item.id)?.link, dependents: dependents.get(item.id) ?? [] };
   return dueItems(book)
-    .filter(({ id, due }) => selected.has(id) && isDueSoon(due, today))
+    .filter(({ id, due }) => selected.has(id) && isDueSoon(due ?? today, today))
     .map(toTask);
 }
 
@@ -40,7 +46,7 @@ const filterAnswers = ({ dependents }: DueTask): readonly Dependent[] =>
   dependents.filter(({ kind }) => kind === "answer");
 
 function formatTask(task: DueTask): string {
-  const { due, id, title, link, owners, dependents } = task;
+  const { due = "Now       ", id, title, link, owners, dependents } = task;
   const status = describeLastCheck(task) + (owners.length === 0 ? "" : ` Owner: ${owners.join(", ")}.`);
   if (link === undefined) return `${due}  ${id}: ${status}`;
   const answers = filterAnswers(task);
@@ -54,7 +60,7 @@ function formatTask(task: DueTask): string {
 }
 
 function formatGroup(name: string, tasks: readonly DueTask[], today: string): string {
-  const overdue = tasks.filter(({ due }) => due < today).length;
+  const overdue = tasks.filter(({ due }) => due === undefined || due < today).length;
   return [
     `${name}: ${overdue} overdue, and ${tasks.length - overdue} due within ${noticeDays} days.`,
     ...tasks.slice(0, maxItems).map(formatTask),
@@ -76,11 +82,15 @@ export function formatUndatedPages(ids: readonly string[]): string {
 /** Formats the oldest tasks of each kind. First checks are separate, so that their backlog can't hide a stale price. */
 export function formatDueReport(tasks: readonly DueTask[], today: string): string {
   if (tasks.length === 0) return `Nothing is due within ${noticeDays} days of ${today}.\n`;
+  const isFirst = (task: DueTask): boolean => isDated(task) && task.isFirst === true;
+  const tests = tasks.filter(({ kind }) => kind === "test");
   const groups = Object.entries({
+    "Runbook tests": tests,
     Reviews: tasks.filter(({ kind }) => kind === "review"),
-    "Sources that may have changed": tasks.filter(({ kind, isFirst }) => kind === "source" && !isFirst),
-    "Unchecked sources": tasks.filter(({ kind, isFirst }) => kind === "source" && isFirst),
+    "Sources that may have changed": tasks.filter((task) => task.kind === "source" && !isFirst(task)),
+    "Unchecked sources": tasks.filter((task) => task.kind === "source" && isFirst(task)),
   }).flatMap(([name, group]) => (group.length === 0 ? [] : formatGroup(name, group, today)));
   const hint = 'To record a review or a source check, see "fieldbook docs reference/doctor".';
-  return `Due as of ${today}\n\n${groups.join("\n\n")}\n\n${hint}\n`;
+  const testHint = tests.length === 0 ? "" : 'To test the runbooks, run "fieldbook edition test --record".\n';
+  return `Due as of ${today}\n\n${groups.join("\n\n")}\n\n${testHint}${hint}\n`;
 }

@@ -60,7 +60,7 @@ export function addDoctor(
     .option("--edition <dir>", `the edition to check (default: ${editionDefault})`)
     .option("--ring <ring>", "check the chapters against this ring's requirements instead of their own")
     .option("--disputes <source>", "the server's URL, or a file with its response to /api/v1/disputes")
-    .option("--due", "only list the reviews and source checks that are due within 30 days")
+    .option("--due", "only list the reviews, source checks, and runbook tests that are due within 30 days")
     .option("--today <date>", "override today's date (YYYY-MM-DD)")
     .option("--json", "print the findings as JSON")
     .action(async (names: readonly string[], options: DoctorOptions) => {

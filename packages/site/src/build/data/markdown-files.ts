@@ -5,7 +5,7 @@ import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
 import { formatRehearsalNote } from "../sections/rehearsal-note.ts";
-import { formatTestStatus } from "../sections/test-status.ts";
+import { formatOwnTest, formatTestStatus } from "../sections/test-status.ts";
 import { answersSummary, formatAnswersMarkdown } from "./answers.ts";
 import { groupChaptersByPart, listChaptersInOrder } from "./contents.ts";
 import { formatRedirects } from "./docs-redirects.ts";
@@ -55,7 +55,9 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
   };
   const { status, date } = book.edition?.records?.get(chapter.id) ?? {};
   const isEdited = chapter.isEditionPage ?? chapter.overrides !== undefined;
-  const facts = isEdited ? { company: getCompanyName(book), status, date } : undefined;
+  const facts = isEdited
+    ? { company: getCompanyName(book), status, date, testNote: formatOwnTest(chapter) }
+    : undefined;
   const render = () =>
     renderChapterMarkdown(
       chapter,

@@ -18,7 +18,7 @@ import { escapeHtml } from "../html.ts";
 import { renderAnswerList, renderEditionMark } from "../sections/answer-html.ts";
 import { renderAttribution } from "../sections/attribution.ts";
 import { summarizeReview } from "../sections/chapter-title.ts";
-import { summarizeTests } from "../sections/test-status.ts";
+import { renderOwnTest, summarizeTests } from "../sections/test-status.ts";
 import { createChapterOptions } from "./chapter-page.ts";
 import { renderEditionHeader } from "./edition-page.ts";
 import type { Page } from "./page.ts";
@@ -26,12 +26,14 @@ import type { Page } from "./page.ts";
 function renderStatus(page: AnswerPage, book: SiteBook): string {
   const review = collectReviewFacts(page.chapter);
   const basis = page.body.find((block) => block.text.startsWith("Basis:"));
+  const ownTest = renderOwnTest(page.chapter, page.heading.id);
+  const summarize = () => reuseForChapter(page.chapter, book, ["tests", page.heading.id], () => summarizeTests(page));
   const parts = [
-    escapeHtml(reuseForChapter(page.chapter, book, ["tests", page.heading.id], () => summarizeTests(page))),
+    ...(ownTest === "" ? [escapeHtml(summarize())] : []),
     ...(basis === undefined ? [] : [`<a href="#${basis.id}">${text.basis}</a>`]),
     `<span data-review-every="${review.everyDays}">${summarizeReview(review)}</span>`,
   ];
-  return `<p class="chapter-status" lang="${uiText.tag}">${parts.join(" · ")}</p>`;
+  return `<p class="chapter-status" lang="${uiText.tag}">${parts.join(" · ")}</p>${ownTest}`;
 }
 
 function renderBreadcrumb({ topic }: AnswerPage): string {

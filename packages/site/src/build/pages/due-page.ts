@@ -1,9 +1,12 @@
 import {
   chapterUrl,
   criteria,
+  describeLastCheck,
   dueItems,
   entryCriteria,
+  isDated,
   listUndatedPages,
+  passLifetimeDays,
   rings,
   sourceCheckDays,
 } from "@fieldbook/content";
@@ -13,13 +16,21 @@ import type { Page } from "./page.ts";
 import { getRingName } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
-function renderLastCheck({ kind, since, isFirst }: DueItem): string {
+function renderLastCheck(item: DueItem): string {
+  if (!isDated(item)) return escapeHtml(describeLastCheck(item));
+  const { kind, since, isFirst } = item;
   if (!isFirst) return `<time datetime="${since}">${since}</time>`;
   return kind === "review" ? `Never (published <time datetime="${since}" data-published>${since}</time>)` : "Never";
 }
 
+/** A signed review only moves a date that's marked `data-review-due`. */
+const renderDueDate = ({ kind, due }: DueItem): string =>
+  due === undefined
+    ? '<strong class="review-overdue">Now</strong>'
+    : `<time datetime="${due}" ${kind === "test" ? "data-test-due" : "data-review-due"}>${due}</time>`;
+
 const renderRow = (item: DueItem): string =>
-  `<tr><td><time datetime="${item.due}" data-review-due>${item.due}</time></td><td><a href="${item.url}">${escapeHtml(item.title)}</a></td>` +
+  `<tr><td>${renderDueDate(item)}</td><td><a href="${item.url}">${escapeHtml(item.title)}</a></td>` +
   `<td>${escapeHtml(item.owners.join(", "))}</td><td>${renderLastCheck(item)}</td></tr>`;
 
 const renderTable = (caption: string, column: string, dateColumn: string, items: readonly DueItem[]): string =>
@@ -42,6 +53,11 @@ function renderUnreviewedList(book: SiteBook): string {
 <ul>${items.join("\n")}</ul>`;
 }
 
+const renderTests = (tests: readonly DueItem[]): string => `<h2 id="runbook-tests">Runbook tests</h2>
+<p>A runbook is due until it passes in the sandbox. It's due again after ${passLifetimeDays} days, or as soon as its steps or its incident change.
+To test it, run <code>fieldbook edition test --record</code> and commit the result.</p>
+${renderTable("Runbook tests", "Runbook", "Last passed", tests)}`;
+
 const editionScope = `<p>This list covers our own chapters and sources, our pages that have an owner, and the handbook's chapters
 that we've reviewed. Fieldbook's authors look after the rest.</p>`;
 
@@ -60,12 +76,14 @@ const createRingRuleRenderer =
 export function buildDuePage(book: SiteBook): Page {
   const items = dueItems(book);
   const filterByKind = (kind: DueItem["kind"]): readonly DueItem[] => items.filter((item) => item.kind === kind);
+  const tests = filterByKind("test");
   const html = `
 <p>Advice becomes outdated, and so do sources. Each chapter is due for a human review at the interval shown in its header,
 starting when it's published. Subscribe to this as a <a href="/due.ics">calendar</a> or a
 <a href="/due.atom">feed</a>, or read it as <a href="/due.json">data</a>. An overdue review doesn't change a chapter's ring: a person decides
 that, and the <a href="/changes/">ledger</a> records who changed it and why.</p>
 ${book.edition === undefined ? "" : editionScope}
+${tests.length === 0 ? "" : renderTests(tests)}
 <h2 id="reviews">Reviews</h2>
 <p>To review a chapter, read it, open “Discussion” at the end, and select “Review this chapter”.${book.edition === undefined ? "" : " On one of our own pages, select “Review this page”."}</p>
 ${renderTable("Reviews", "Page", "Last reviewed", filterByKind("review"))}
@@ -83,6 +101,7 @@ ${rings.map(createRingRuleRenderer(book)).join("\n")}`;
     description: "Which chapters are due for review and which sources need to be checked, and by when.",
     html,
     headings: [
+      ...(tests.length === 0 ? [] : [{ depth: 2, slug: "runbook-tests", text: "Runbook tests" }]),
       { depth: 2, slug: "reviews", text: "Reviews" },
       { depth: 2, slug: "sources-to-look-up", text: "Sources to check" },
       { depth: 2, slug: "rings", text: "What each ring requires" },

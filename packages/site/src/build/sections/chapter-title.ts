@@ -9,6 +9,7 @@ import { getRingName, getVerificationStatus } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { formatStepPlace } from "./step-html.ts";
+import { renderOwnTest } from "./test-status.ts";
 
 const renderDate = (date: string, attributes = ""): string => `<time datetime="${date}"${attributes}>${date}</time>`;
 
@@ -76,5 +77,5 @@ ${chapter.subtitle === "" ? "" : `<p class="page-subtitle">${escapeHtml(chapter.
 <div><dt>${uiText.ring}</dt><dd><a href="/changes/">${ring}</a><p>${uiText.ringMeaning}</p></dd></div>
 <div><dt>${uiText.reviewed}</dt><dd>${describeReview(review, chapter)}</dd></div>
 <div><dt>${uiText.verified}</dt><dd>${describeChecks(checks)}</dd></div>
-</dl></details></header>`;
+</dl></details>${renderOwnTest(chapter)}</header>`;
 }

@@ -1,5 +1,5 @@
 import { bookDir } from "@fieldbook/book/dir";
-import { listRecipes, parseCodeMeta, snippetTests, readSnippetResult } from "@fieldbook/content";
+import { findTestStatus, listRecipes, parseCodeMeta, snippetTests, readSnippetResult } from "@fieldbook/content";
 import type { Chapter, SnippetTest, RenderOptions, SnippetResult } from "@fieldbook/content";
 import { escapeHtml } from "../html.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
@@ -79,6 +79,7 @@ export function createCodeNoteRenderer(medium: "page" | "paper"): RenderCodeNote
 export const createRunbookNoteRenderer =
   (medium: "page" | "paper"): NonNullable<RenderOptions["renderRunbookNote"]> =>
   (test, id, chapter) => {
+    if (findTestStatus(chapter, id) !== undefined) return "";
     const tested = collectTestResults(chapter).get(test);
     if (tested === undefined)
       return `<span>${escapeHtml(uiText.notTested("no result for this version of the steps"))}</span>`;

@@ -1,4 +1,5 @@
 /** The notes in a rehearsed runbook: each step's output, the result, and the offer to rehearse it. */
+import { findTestStatus } from "@fieldbook/content";
 import type { Chapter, RenderOptions } from "@fieldbook/content";
 import type { Rehearsal, RehearsalResult } from "@fieldbook/content/rehearsals";
 import { rehearsalText as text } from "../../shared/i18n/rehearsal-text.ts";
@@ -89,13 +90,17 @@ function renderBasisNote(rehearsal: Rehearsal, medium: "page" | "paper"): string
   return `<div class="rehearsal">${outcome}${exists ? renderOffer(rehearsal) : ""}</div>`;
 }
 
+/** An edition's own test speaks for its runbook. Ours could only contradict it, as in "Not run" below "Passed." */
+const listRehearsals = (chapter: Chapter): readonly Rehearsal[] =>
+  getRehearsals(chapter).filter(({ basisId }) => findTestStatus(chapter, basisId) === undefined);
+
 /** A company's own page already has its own values. */
 const isSettingsBlock = (blockId: string, chapter: Chapter): boolean =>
   chapter.isEditionPage !== true &&
-  getRehearsals(chapter).some(({ settings }) => settings.some((block) => block.blockId === blockId));
+  listRehearsals(chapter).some(({ settings }) => settings.some((block) => block.blockId === blockId));
 
 const findByBasis = (blockId: string, chapter: Chapter): Rehearsal | undefined =>
-  getRehearsals(chapter).find(({ basisId }) => basisId === blockId);
+  listRehearsals(chapter).find(({ basisId }) => basisId === blockId);
 
 /** @param medium "paper" omits the outputs, and gives the result in one line */
 export const createRehearsalNoteRenderer =
@@ -105,7 +110,7 @@ export const createRehearsalNoteRenderer =
     if (rehearsal !== undefined) return renderBasisNote(rehearsal, medium);
     if (isSettingsBlock(blockId, chapter)) return `<span class="runbook-warning">${text.settings}</span>`;
     if (medium === "paper") return "";
-    const outputs = getRehearsals(chapter).flatMap(({ steps, result }) =>
+    const outputs = listRehearsals(chapter).flatMap(({ steps, result }) =>
       steps.flatMap((step, index) =>
         result !== undefined && step.blockId === blockId ? renderOutput(result.outputs[index]!, step.expected) : [],
       ),

@@ -1,8 +1,56 @@
-import { listAnswerPages, parseCodeMeta } from "@fieldbook/content";
-import type { AnswerPage, Block, Book, Chapter } from "@fieldbook/content";
+import { findTestStatus, listAnswerPages, parseCodeMeta } from "@fieldbook/content";
+import type { AnswerPage, Block, Book, Chapter, TestStatus } from "@fieldbook/content";
+import { formatAnnotation } from "@fieldbook/content/browser";
+import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
+import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
+import { uiText } from "../../shared/i18n/ui-text.ts";
+import { escapeHtml } from "../html.ts";
 import { collectTestResults } from "./code-note.ts";
 import { getRehearsals } from "../data/rehearsals.ts";
+
+const formatDay = (day: string): string =>
+  new Intl.DateTimeFormat(uiText.tag, { dateStyle: "long", timeZone: "UTC" }).format(new Date(day));
+
+/**
+ * Describes the test of an edition's runbook. It gives the due date instead of saying whether that has passed, so it
+ * stays true in an old build or on paper.
+ */
+function describeTest(
+  status: TestStatus,
+  escape: (text: string) => string = (plain) => plain,
+  formatDue: (day: string) => string = formatDay,
+): string {
+  if (status.state !== "passed") return escape(rehearsalText.unpassed[status.state]);
+  const { pass, steps, variations, due } = status;
+  const sentences = [
+    rehearsalText.passedOn(formatDay(pass.on)),
+    rehearsalText.stepsRun(pass.ran, steps),
+    ...(pass.restored < variations ? [rehearsalText.outcome(pass.restored, variations)] : []),
+    ...(pass.with ? [rehearsalText.ranWith(pass.with)] : []),
+    rehearsalText.nextTest,
+  ];
+  return `${escape(sentences.join(" "))} ${formatDue(due)}.`;
+}
+
+/** Renders the status of a page's test or, given its heading, an answer's. It's empty without `testedBy`. */
+export function renderOwnTest(chapter: Chapter, headingId?: string): string {
+  const status = findTestStatus(chapter, headingId);
+  if (status === undefined) return "";
+  const html = describeTest(
+    status,
+    escapeHtml,
+    (day) => `<time datetime="${day}" data-test-due>${formatDay(day)}</time>`,
+  );
+  return `<p class="test-status" data-state="${status.state}" lang="${uiText.tag}">${html}</p>`;
+}
+
+/** Like `renderOwnTest`, but as Markdown. The comment puts the status in search results. */
+export function formatOwnTest(chapter: Chapter, headingId?: string): string {
+  const status = findTestStatus(chapter, headingId);
+  if (status === undefined) return "";
+  return `**Test status:** ${describeTest(status, escapeMarkdown)}\n\n${formatAnnotation("Test", describeTest(status))}`;
+}
 
 function getTestName(block: Block): string | undefined {
   if (block.kind === "paragraph") return block.content.data?.runbook?.test;
@@ -28,6 +76,8 @@ export function summarizeTests({ chapter, body }: AnswerPage): string {
 export function formatTestStatus(blockId: string, chapter: Chapter, book: Book): string {
   const page = listAnswerPages(book).find((item) => item.chapter === chapter && item.heading.id === blockId);
   if (page === undefined) return "";
+  const ownTest = formatOwnTest(chapter, blockId);
+  if (ownTest !== "") return ownTest;
   const isEdited = page.body.some(
     (block) =>
       block.override !== undefined || (block.kind === "paragraph" && block.content.data?.editScope !== undefined),

@@ -155,6 +155,7 @@ function renderResult({
   url,
   excerpt,
   warning,
+  testStatus,
   error,
   overrides,
 }: SiteResult): HTMLElement {
@@ -172,6 +173,7 @@ function renderResult({
   paragraph.append(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
   if (excerpt.length > 0) item.append(paragraph);
   if (warning !== undefined) item.append(createText("p", warning, "search-warning"));
+  if (testStatus !== undefined) item.append(createText("p", testStatus, "search-test"));
   if (overrides.length > 0) item.append(renderOverrides(overrides));
   return item;
 }

@@ -13,6 +13,15 @@ const english = {
     restored === total
       ? `Restored service in all ${total} complications.`
       : `Restored service in ${restored} of ${total} complications, and stopped safely in ${total - restored}.`,
+  passedOn: (day: string): string => `Passed in the sandbox on ${day}.`,
+  stepsRun: (ran: number, total: number): string => `${ran} of ${total} ${total === 1 ? "step" : "steps"} run.`,
+  ranWith: (versions: string): string => `Tested with ${versions}.`,
+  nextTest: "The next test is due by",
+  unpassed: {
+    "not passed": "This runbook hasn’t passed in the sandbox, and is due for a test.",
+    changed: "The steps or the incident changed since the last pass, so this runbook is due for a test.",
+    invalid: "This runbook hasn’t passed in the sandbox, and its incident is missing or can’t be played.",
+  },
   solution: "This result is for the worked solution.",
   spoilers: "Complications and wrong fixes (spoilers)",
   restored: "It restored service when:",
@@ -38,6 +47,16 @@ const german: typeof english = {
     restored === total
       ? `Dienst bei allen ${total} Komplikationen wiederhergestellt.`
       : `Dienst bei ${restored} von ${total} Komplikationen wiederhergestellt, bei ${total - restored} sicher angehalten.`,
+  passedOn: (day) => `Am ${day} in der Sandbox bestanden.`,
+  stepsRun: (ran, total) => `${ran} von ${total} ${total === 1 ? "Schritt" : "Schritten"} ausgeführt.`,
+  ranWith: (versions) => `Getestet mit ${versions}.`,
+  nextTest: "Der nächste Test ist fällig bis",
+  unpassed: {
+    "not passed": "Dieses Runbook hat in der Sandbox noch nicht bestanden. Ein Test ist fällig.",
+    changed:
+      "Die Schritte oder der Vorfall haben sich seit dem letzten bestandenen Test geändert. Ein Test ist fällig.",
+    invalid: "Dieses Runbook hat in der Sandbox nicht bestanden, und sein Vorfall fehlt oder ist nicht spielbar.",
+  },
   solution: "Dieses Ergebnis gilt für die Musterlösung.",
   spoilers: "Komplikationen und falsche Lösungen (Spoiler)",
   restored: "Dienst wiederhergestellt:",

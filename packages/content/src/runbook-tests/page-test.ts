@@ -1,0 +1,31 @@
+import type { PassRecord } from "./pass-record.ts";
+
+/** What a page may say about its test. It has nothing from the incident, which may be a draft. */
+export type TestStatus =
+  | { readonly state: "invalid" | "not passed" | "changed" }
+  | {
+      readonly state: "passed";
+      readonly pass: PassRecord;
+      readonly steps: number;
+      readonly variations: number;
+      /** The day when it has to be tested again. */
+      readonly due: string;
+    };
+
+/** The test of a page, or of one answer in a chapter. */
+export interface PageTest {
+  /** The ID of the page or answer. */
+  readonly id: string;
+  readonly title: string;
+  /** An answer's blocks, starting with its heading. Absent if the test covers the whole page. */
+  readonly blockIds?: readonly string[];
+  readonly status: TestStatus;
+}
+
+/** Returns the status of the test that covers a block or, without one, the whole page. */
+export const findTestStatus = (
+  { tests = [] }: { readonly tests?: readonly PageTest[] },
+  blockId = "",
+): TestStatus | undefined =>
+  // A page's own test comes first, and an answer's takes precedence.
+  tests.findLast(({ blockIds }) => blockIds === undefined || blockIds.includes(blockId))?.status;
