@@ -29,9 +29,10 @@ function createEdition(name: string, pages: Readonly<Record<string, string | Uin
   return { environment, list, pass };
 }
 
-it("lists the edition's incidents first, including a broken one", async () => {
+it("lists the edition's incidents first, including broken ones", async () => {
   const { environment } = createEdition("listed", {
     "a.md": incident.replace("fault", "fault on=gateway"),
+    "b.md": incident.replace("true", "fi"),
     "draft.md": `---\ndraft: true\n---\n${incident}`,
     "latin1.md": Buffer.from([0xe9, 0x0a]),
     "plain.md": "# No fault here\n",
@@ -40,7 +41,7 @@ it("lists the edition's incidents first, including a broken one", async () => {
   const { code, out } = await runFieldbookWith(environment, "rehearse");
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Your edition's incidents:\n\na\n +Can't be played\..*a\.md:7:.*\n'postmortems\/it.*locked'\n +A locked table\n +0 of 1 passed\n\nFieldbook's incidents:\n\nblocked-table/su,
+    /^Your edition's incidents:\n\na\n +Can't be played\..*a\.md:7:.*\nb\n.*b\.md:8:.*\n'postmortems\/it.*locked'\n +A locked table\n +0 of 1 passed\n\nFieldbook's incidents:\n\nblocked-table/su,
   );
   expect(out).toMatch(/^Next: +fieldbook rehearse (?:--container )?'postmortems\/it/mu);
   expect(out).not.toMatch(/^(?:draft|plain|latin1)/mu);

@@ -1,15 +1,14 @@
 // The incidents of the edition that a command is run in.
 import { listIncidentPages } from "@fieldbook/content/edition-incidents";
 import type { IncidentPage } from "@fieldbook/content/edition-incidents";
-import { createFileIncident } from "@fieldbook/rehearse";
 import type { AnyIncident } from "@fieldbook/rehearse";
 import { join, relative } from "node:path";
 import type { Environment } from "../../command-line.ts";
 import { findEdition } from "../../find-edition.ts";
 import { isUserError } from "../../terminal.ts";
-import { readIncidentFile, toIncidentName } from "./read-incident.ts";
+import { createPlayableIncident, readIncidentFile, toIncidentName } from "./read-incident.ts";
 
-/** It has either an incident or the problem that keeps it from being read. */
+/** It has either an incident or the problem that keeps it from being played. */
 export interface EditionIncident {
   readonly name: string;
   readonly incident?: AnyIncident;
@@ -36,7 +35,7 @@ export function findIncidentPages(environment: Environment): {
 function readPage(page: IncidentPage): EditionIncident {
   const name = toIncidentName(page.file);
   try {
-    return { name, incident: createFileIncident(readIncidentFile(locatePage(page))) };
+    return { name, incident: createPlayableIncident(readIncidentFile(locatePage(page))) };
   } catch (error) {
     if (!isUserError(error)) throw error;
     return { name, problem: error.message };

@@ -4,14 +4,14 @@ import type { IncidentPage } from "@fieldbook/content/edition-incidents";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { suggestNames } from "@fieldbook/input";
 import { sourceDir } from "@fieldbook/installation";
-import { createFileIncident, findSyntaxErrors, incidents } from "@fieldbook/rehearse";
+import { incidents } from "@fieldbook/rehearse";
 import type { AnyIncident } from "@fieldbook/rehearse";
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Environment } from "../../command-line.ts";
 import { UserError } from "../../terminal.ts";
 import { findIncidentPages, locatePage } from "./edition-incidents.ts";
-import { readIncidentFile, toIncidentName } from "./read-incident.ts";
+import { createPlayableIncident, readIncidentFile, toIncidentName } from "./read-incident.ts";
 
 /** As in `testedBy`, the extension is optional, even if it's `.markdown`. */
 function findPage(name: string, pages: readonly IncidentPage[]): IncidentPage | undefined {
@@ -46,9 +46,5 @@ function findFile(argument: string, environment: Environment): IncidentFile {
  */
 export function findIncident(argument: string, environment: Environment): AnyIncident {
   const stock = incidents.find(({ name }) => name === argument);
-  if (stock !== undefined) return stock;
-  const file = findFile(argument, environment);
-  const [error] = findSyntaxErrors(file);
-  if (error !== undefined) throw error;
-  return createFileIncident(file);
+  return stock ?? createPlayableIncident(findFile(argument, environment));
 }

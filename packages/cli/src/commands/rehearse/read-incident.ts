@@ -2,7 +2,8 @@
 import { toPageFile } from "@fieldbook/content/edition-incidents";
 import { loadIncidentFile } from "@fieldbook/content/incident-file";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
-import { incidents } from "@fieldbook/rehearse";
+import { createFileIncident, findSyntaxErrors, incidents } from "@fieldbook/rehearse";
+import type { AnyIncident } from "@fieldbook/rehearse";
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { hashText } from "../docs/private-files.ts";
@@ -37,4 +38,11 @@ function identifyPage(diskPath: string): IncidentFile["page"] {
 export function readIncidentFile(diskPath: string, path = diskPath): IncidentFile {
   const file = loadIncidentFile(readMarkdownFile(diskPath, "Pass one incident."), path, diskPath);
   return { ...file, page: identifyPage(diskPath) };
+}
+
+/** @throws FileError with the first syntax error */
+export function createPlayableIncident(file: IncidentFile): AnyIncident {
+  const [error] = findSyntaxErrors(file);
+  if (error !== undefined) throw error;
+  return createFileIncident(file);
 }
