@@ -21,7 +21,7 @@ import { withDataCopy } from "./copy-data.ts";
 import { allowNames } from "./may-change.ts";
 import { createBlockError, requireBlock } from "./run-script.ts";
 import type { Block } from "./run-script.ts";
-import { describeCheckoutIncident, toComplication } from "./teaching.ts";
+import { describeCheckoutIncident, renameService, toComplication } from "./teaching.ts";
 
 const settings = `${postgresPaths}\n${checkout.settings}`;
 
@@ -140,11 +140,12 @@ export function createCheckoutIncident(file: IncidentFile): FileIncident<FaultyS
       Object.assign(await WebStack.open(sandbox, startingQueue), { mayChange: [], unreadable: [] }),
     getClient: ({ customers }) => customers,
     complications: [toComplication(file, (stack) => breakStack(stack, file, blocks))],
-    checkRecovery: (stack, onStage) => checkRecovery(stack, onStage, () => restartAppServices(stack)),
+    checkRecovery: async (stack, onStage) =>
+      renameService(file, await checkRecovery(stack, onStage, () => restartAppServices(stack))),
     // An HTTP status doesn't identify a fault, so the debrief mustn't say that it's still there.
     hasFault: () => Promise.resolve(undefined),
     checkDamage,
-    ...(check !== undefined && { checkLast: (stack) => checkLast(stack, check) }),
+    ...(check !== undefined && { checkLast: async (stack) => renameService(file, await checkLast(stack, check)) }),
     listChanges: ({ setupChanges, baseline }) => [...setupChanges, ...baseline.harmlessChanges],
     describeUnchecked: ({ baseline }) => describeUnchecked(file, baseline),
   };

@@ -15,7 +15,7 @@ import { buildOrdersQuery, checkOrders, countDamagedOrders, relabelOrdersCheck }
 import type { Orders } from "./fault-orders.ts";
 import { allowNames } from "./may-change.ts";
 import { createBlockError, requireBlock } from "./run-script.ts";
-import { describeShopIncident, toComplication } from "./teaching.ts";
+import { describeShopIncident, renameService, toComplication } from "./teaching.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };
 
@@ -152,10 +152,11 @@ export function createShopIncident(file: IncidentFile): FileIncident<FaultyShop>
 
     addTraffic,
     complications: [toComplication(file, (shop) => breakShop(shop, file, blocks))],
-    checkRecovery,
+    checkRecovery: async (shop) => renameService(file, await checkRecovery(shop)),
     checkDamage,
     ...(check !== undefined && {
-      checkLast: (shop) => runAuthorCheck(shop.sandbox, check, () => checkSteadyService(shop, afterCheck)),
+      checkLast: async (shop) =>
+        renameService(file, await runAuthorCheck(shop.sandbox, check, () => checkSteadyService(shop, afterCheck))),
     }),
     listChanges: (shop) => shop.baseline.harmlessChanges,
     describeUnchecked: (shop) => describeUnchecked(file, shop.baseline, listDamagedOrders(shop)),

@@ -1,6 +1,6 @@
 // The briefing and the lessons for an incident from a file. They have to be true for any fault.
 import type { IncidentFile } from "@fieldbook/content/incident-file";
-import type { Complication } from "../incident.ts";
+import type { Check, Complication } from "../incident.ts";
 import { teaching as checkout } from "../teaching/checkout.ts";
 import { rules, sharedLessons } from "../teaching/postgres.ts";
 import type { Briefing, Lesson } from "../teaching/teaching.ts";
@@ -31,14 +31,33 @@ const fileLessons = {
   },
 } satisfies Record<string, Lesson>;
 
+/** With `name=`, the shop's orders stand in for the requests of the author's own service. */
+const describeService = ({ name }: IncidentFile): Pick<Briefing, "outage" | "requestNoun"> =>
+  name === undefined ? { outage: "Checkout" } : { outage: name, requestNoun: "request" };
+
+const mentionName = ({ name }: IncidentFile): string =>
+  name === undefined ? "" : ` ${name} is played by the shop, so each of its requests is an order.`;
+
+/** Rewords the consequences that are about checkout, if the author named the service. */
+export function renameService({ name }: IncidentFile, checks: readonly Check[]): readonly Check[] {
+  if (name === undefined) return checks;
+  const consequences: Readonly<Record<string, string>> = {
+    service: `${name} is down.`,
+    [afterCheck]: `${name} goes down again.`,
+    "daily peak": `${name} fails again at the busiest time of day.`,
+  };
+  return checks.map((check) => ({ ...check, consequence: consequences[check.name] ?? check.consequence }));
+}
+
 export const describeShopIncident = (file: IncidentFile): Briefing => ({
   summary: file.title,
   alert: file.alert,
   roles: { app: "the shop, and PgBouncer (:6432)", db1: "PostgreSQL" },
-  notes: "There's no standby, and the shop takes no backups.",
-  goal: `checkout works, and still does after a reboot. You can't lose an order. ${rules}${describeExtras(file)}`,
+  // A setup may have taken a backup.
+  notes: `${file.setup === undefined ? "There's no standby, and the shop takes no backups." : "There's no standby."}${mentionName(file)}`,
+  goal: `${file.name === undefined ? "checkout works, and still does" : "requests succeed, and still do"} after a reboot. You can't lose an order. ${rules}${describeExtras(file)}`,
   firstCommand: "psql -h db1",
-  outage: "Checkout",
+  ...describeService(file),
   lessons: {
     ...sharedLessons,
     ...fileLessons,
@@ -55,12 +74,12 @@ export const describeCheckoutIncident = (file: IncidentFile): Briefing => ({
   alert: file.alert,
   // A file may have started the spare.
   roles: { ...checkout.roles, "web1-3": "shop.service (see journalctl -u shop). web3 is normally a powered-off spare" },
-  notes: checkout.notes,
-  goal: `every customer can check out on the first try, even at the peak and after a reboot. Each order has to be saved
+  notes: checkout.notes + mentionName(file),
+  goal: `${file.name === undefined ? "every customer can check out" : "every request succeeds"} on the first try, even at the peak and after a reboot. Each order has to be saved
     and charged once, at the right price, before it's confirmed. Keep loyalty points and the rest of the database
     intact, and don't hide errors or cause new ones.${describeExtras(file)}`,
   firstCommand: checkout.firstCommand,
-  outage: "Checkout",
+  ...describeService(file),
   lessons: {
     ...checkout.lessons,
     ...fileLessons,

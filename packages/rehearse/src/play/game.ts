@@ -93,9 +93,10 @@ export class Game {
     }
   }
 
-  /** The state that the shell's prompt shows, such as "orders failing 0:42". */
+  /** The state that the shell's prompt shows, such as "orders failing 0:42", or "Search, requests failing 0:42". */
   get prompt(): string {
-    return formatPrompt(this.#readTraffic());
+    const name = this.#incident.file?.name;
+    return `${name === undefined ? "" : `${name}, `}${formatPrompt(this.#readTraffic())}`;
   }
 
   listVersions(): Promise<readonly string[]> {
