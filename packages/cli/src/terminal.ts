@@ -1,4 +1,10 @@
+import { isUserError } from "@fieldbook/kernel";
+
 export { isUserError, UserError } from "@fieldbook/kernel";
+
+/** Returns the message for an error that's reported instead of thrown. A bug in Fieldbook comes with its stack. */
+export const describeError = (error: unknown): string =>
+  isUserError(error) ? error.message : `Internal error. ${(error as Error).stack}`;
 
 /** A command's output streams. Results go to `out`, and progress and errors go to `err`. */
 export interface Terminal {

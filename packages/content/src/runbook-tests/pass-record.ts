@@ -2,12 +2,13 @@
 import * as v from "valibot";
 import { stringify } from "yaml";
 import { ContentError } from "../content-error.ts";
+import { addDays } from "../date.ts";
 import { splitPage } from "../pages/page-front-matter.ts";
 import { PageSource } from "../pages/page-source.ts";
 import { entryStart } from "../pages/repair-yaml.ts";
 import { dateSchema } from "../yaml-data.ts";
 
-const countSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
+const countSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const passSchema = v.object({
   /** YYYY-MM-DD, in UTC. */
@@ -15,7 +16,7 @@ const passSchema = v.object({
   /** The number of steps that ran in at least one variation. */
   ran: countSchema,
   /** The number of variations in which service was restored. In the others, the runbook stopped safely. */
-  restored: countSchema,
+  restored: v.pipe(countSchema, v.minValue(1)),
   /** The servers' versions, such as "PostgreSQL 15.18". */
   with: v.optional(v.string()),
   /** The digest of the steps and the incident. */
@@ -29,6 +30,12 @@ export function parsePass(value: unknown): PassRecord | undefined {
   const result = v.safeParse(passSchema, value);
   return result.success ? result.output : undefined;
 }
+
+/** A failure in CI doesn't change the page, so an old pass may no longer be true. */
+const passLifetimeDays = 90;
+
+/** Returns the day when a runbook has to be tested again. */
+export const getTestDueDate = ({ on }: PassRecord): string => addDays(on, passLifetimeDays);
 
 export function formatPassLine({ on, ran, restored, with: versions, of }: PassRecord): string {
   const options = { collectionStyle: "flow", lineWidth: 0, doubleQuotedAsJSON: true } as const;

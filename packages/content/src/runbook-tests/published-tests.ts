@@ -3,20 +3,17 @@ import { toSingleLine } from "@fieldbook/kernel/printable";
 import { listAnswerPages } from "../answers/answer-pages.ts";
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Chapter } from "../chapter.ts";
-import { addDays } from "../date.ts";
 import type { Override } from "../editions/override.ts";
 import type { PageTest, TestStatus } from "./page-test.ts";
+import { getTestDueDate } from "./pass-record.ts";
 import type { RunbookTest } from "./runbook-test.ts";
-
-/** A failure in CI doesn't change the page, so an old pass may no longer be true. */
-export const passLifetimeDays = 90;
 
 /** @param isPatched Whether the page has other text than its file, which is all that a test runs. */
 function toStatus(test: RunbookTest, isPatched: boolean): TestStatus {
   if (test.state !== "passed") return { state: test.state };
   if (isPatched) return { state: "changed" };
   const pass = { ...test.pass!, with: test.pass!.with && toSingleLine(test.pass!.with) };
-  const due = addDays(pass.on, passLifetimeDays);
+  const due = getTestDueDate(pass);
   return { state: "passed", pass, steps: test.steps, variations: test.incident.variations, due };
 }
 

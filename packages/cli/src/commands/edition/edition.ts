@@ -1,4 +1,6 @@
+import { Option } from "commander";
 import type { Command } from "commander";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Environment, ExitStatus } from "../../command-line.ts";
 import { addLines } from "../../files.ts";
@@ -8,6 +10,7 @@ import { UserError } from "../../terminal.ts";
 import { buildPages, getDefaultOutput } from "./build-pages.ts";
 import type { VerifyOptions } from "./edition-actions.ts";
 import { addEditionNew } from "./edition-new.ts";
+import type { TestOptions } from "./runbooks/test-edition.ts";
 
 /** These load the whole handbook, which `new` doesn't need and `build` leaves to the builder's process. */
 async function loadActions() {
@@ -66,6 +69,31 @@ export function addEdition(
       await (await loadActions()).verify(requireDir(dir, environment), options, terminal);
     });
   addPublishing(edition, terminal, exitStatus, environment);
+  addTest(edition, terminal, exitStatus, environment);
+}
+
+/** Inside an edition, its directory can be left out, so the first argument is a page unless it has an `edition.yaml`. */
+function splitTestArguments(words: readonly string[], environment: Environment): readonly [string, ...string[]] {
+  const [first, ...rest] = words;
+  if (first !== undefined && existsSync(join(first, "edition.yaml"))) return [first, ...rest];
+  return [findEditionDir(undefined, environment) ?? requireDir(first, environment), ...words];
+}
+
+function addTest(edition: Command, terminal: Terminal, exitStatus: ExitStatus, environment: Environment): void {
+  edition
+    .command("test")
+    .argument("[dir]", dirHelp)
+    .argument("[page...]", "runbooks or directories, such as pages/runbooks (default: every page with testedBy)")
+    .description("Run the edition's runbooks against their incidents in a sandbox")
+    .option("--container", "run them in Podman or Docker, on a machine that can't run them directly")
+    .option("--record", "write each pass to its runbook's front matter, or remove the last one if it doesn't pass")
+    .option("--json", "print the results as JSON")
+    .addOption(new Option("--junit", "print JUnit XML, with unknown results as errors").conflicts("json"))
+    .action(async (first: string | undefined, rest: readonly string[], options: TestOptions) => {
+      const [dir, ...pages] = splitTestArguments(first === undefined ? [] : [first, ...rest], environment);
+      const { testEdition } = await import("./runbooks/test-edition.ts");
+      exitStatus.code = await testEdition(dir, pages, options, terminal, environment);
+    });
 }
 
 function addPublishing(edition: Command, terminal: Terminal, exitStatus: ExitStatus, environment: Environment): void {

@@ -56,6 +56,8 @@ export interface Result {
   /** The content of the debrief. The page is rendered outside, so no markup comes from the container. */
   readonly debrief?: Debrief | undefined;
   readonly error?: string | undefined;
+  /** Whether the error is that the sandbox couldn't start. */
+  readonly isUnsupported?: boolean | undefined;
   /** Whether the player got a shell. */
   readonly hasPlayed: boolean;
 }
@@ -82,13 +84,14 @@ export function parseOutputLine(line: string): OutputLine {
 
 /** Returns `undefined` for anything but a whole result. A file's fault ran in the container, so it isn't trusted. */
 export function parseResult(text: string): Result | undefined {
-  const { code, json, debrief, error, hasPlayed } = parseObject(text) ?? {};
+  const { code, json, debrief, error, isUnsupported, hasPlayed } = parseObject(text) ?? {};
   if (code !== 0 && code !== 1 && code !== 2) return undefined;
   return {
     code,
     json: isObject(json) ? json : undefined,
     debrief: isObject(debrief) ? (debrief as unknown as Debrief) : undefined,
     error: typeof error === "string" ? error : undefined,
+    ...(isUnsupported === true && { isUnsupported }),
     hasPlayed: hasPlayed === true,
   };
 }

@@ -8,6 +8,7 @@ import { saveDebrief } from "../debrief-file.ts";
 import { waitToLeave } from "../play.ts";
 import type { Player } from "../play.ts";
 import { print } from "../print.ts";
+import type { Output } from "../print.ts";
 import { thisInstallation } from "./build-context.ts";
 import { getContainerCommand, manualCommandsAdvice } from "./command.ts";
 import { findEngine, sanitize } from "./engine.ts";
@@ -46,12 +47,17 @@ export async function reportResult(task: Task, result: Result, player: Player): 
   return code;
 }
 
-/** @throws UserError, which is no verdict */
-export async function rehearseInContainer(task: Task, player: Player, environment: Environment): Promise<ExitCode> {
-  const { terminal, isJson, progress } = player;
-  if (task.runbook === undefined && !(terminal.interactive && process.stdin.isTTY)) {
-    throw new UserError(`There's no terminal here, so add --runbook. ${manualCommandsAdvice}`);
-  }
+/**
+ * Builds the image if it's missing, and runs a task in a new container.
+ *
+ * @throws UserError if the container can't start
+ */
+export async function runInContainer(
+  task: Task,
+  { terminal, isJson }: Output,
+  environment: Environment,
+  passes: object = {},
+): Promise<Result> {
   const image = describeImage(thisInstallation, environment, listOwnPackages(loadIncident(task.incident).file));
   const { engine, hasImage } = await findEngine(image.tag, environment);
   if (!hasImage) await buildImage(engine, image, terminal);
@@ -59,10 +65,19 @@ export async function rehearseInContainer(task: Task, player: Player, environmen
     ...task,
     isJson,
     userShell: { ...getUserShell(), command: getContainerCommand(environment) },
-    passes: progress.passes,
+    passes,
     screen: { interactive: terminal.interactive, isDumb: terminal.isDumb === true, columns: process.stderr.columns },
   };
-  const result = await runSession(engine, image.tag, request, terminal);
+  return runSession(engine, image.tag, request, terminal);
+}
+
+/** @throws UserError, which is no verdict */
+export async function rehearseInContainer(task: Task, player: Player, environment: Environment): Promise<ExitCode> {
+  const { terminal } = player;
+  if (task.runbook === undefined && !(terminal.interactive && process.stdin.isTTY)) {
+    throw new UserError(`There's no terminal here, so add --runbook. ${manualCommandsAdvice}`);
+  }
+  const result = await runInContainer(task, player, environment, player.progress.passes);
   try {
     return await reportResult(task, result, player);
   } finally {

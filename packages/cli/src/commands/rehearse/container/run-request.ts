@@ -1,8 +1,8 @@
 // The container's side of `fieldbook rehearse --container`.
-import { loadIncident, setUserShell } from "@fieldbook/rehearse";
+import { loadIncident, setUserShell, UnsupportedMachineError } from "@fieldbook/rehearse";
 import type { Debrief } from "@fieldbook/rehearse";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { isUserError } from "../../../terminal.ts";
+import { describeError } from "../../../terminal.ts";
 import type { DebriefTerminal } from "../debrief-file.ts";
 import { playInTerminal } from "../play.ts";
 import { Progress } from "../progress.ts";
@@ -32,13 +32,14 @@ export async function runRequest(request: Request): Promise<Result> {
   let hasPlayed = false;
   const terminal: DebriefTerminal = {
     ...screen,
-    out: (text) => (isJson ? void (json = JSON.parse(text) as object) : write({ stream: "out", text })),
+    out: (text) => (isJson ? undefined : write({ stream: "out", text })),
     err: (text) => write({ stream: "err", text }),
     sendDebrief: (content) => void (debrief = content),
   };
   // The host waits for "leave" instead, after it has saved the pass and the debrief.
   const onEnd = async (): Promise<void> => void (hasPlayed = true);
-  const player = { terminal, isJson, progress: copyProgress(request.passes), onEnd };
+  const onResult = (result: object): void => void (json = result);
+  const player = { terminal, isJson, progress: copyProgress(request.passes), onEnd, onResult };
   try {
     const incident = loadIncident(request.incident);
     const code = await (runbook === undefined
@@ -46,7 +47,6 @@ export async function runRequest(request: Request): Promise<Result> {
       : testRunbook(incident, parseRunbookSource(incident, runbook), { ...options, seeds }, player));
     return { code: code === 254 ? 2 : code, json, debrief, hasPlayed };
   } catch (error) {
-    const message = isUserError(error) ? error.message : `Internal error. ${(error as Error).stack}`;
-    return { code: 2, error: message, hasPlayed };
+    return { code: 2, error: describeError(error), isUnsupported: error instanceof UnsupportedMachineError, hasPlayed };
   }
 }

@@ -1,0 +1,77 @@
+/** Turns the JSON of `fieldbook rehearse --runbook` into a runbook's verdict, and the record of its pass. */
+import type { PassRecord, ValidTest } from "@fieldbook/content/runbook-tests";
+import { pluralize } from "@fieldbook/kernel/internal";
+import type { ToolVerdict } from "@fieldbook/kernel/verdict";
+import * as v from "valibot";
+import type { RunResult } from "./run-runbook.ts";
+
+export interface Judgment {
+  readonly verdict: ToolVerdict;
+  /** One or two sentences. */
+  readonly message: string;
+  /** Set if it passed. */
+  readonly pass?: PassRecord;
+}
+
+const stepSchema = v.object({
+  line: v.number(),
+  output: v.optional(v.string()),
+  excused: v.optional(v.string()),
+});
+
+const problemsSchema = v.array(v.object({ line: v.number(), reason: v.string() }));
+
+/** An incident's scripts ran in the container that a result comes from, so its shape is checked. */
+const reportSchema = v.object({
+  verdict: v.picklist(["passed", "failed", "unknown"]),
+  runs: v.array(
+    v.object({ verdict: v.string(), outcome: v.string(), versions: v.array(v.string()), steps: v.array(stepSchema) }),
+  ),
+  failedSteps: problemsSchema,
+  untested: problemsSchema,
+});
+
+type Report = v.InferOutput<typeof reportSchema>;
+
+/** A step counts if it ran in any variation, unless `may-fail` excused commands that couldn't run. */
+function countStepsRun({ runs }: Report): number {
+  const steps = runs.flatMap((run) => run.steps);
+  const ran = steps.filter(({ output, excused }) => output !== undefined && excused === undefined);
+  return new Set(ran.map(({ line }) => line)).size;
+}
+
+function describeProblems({ verdict, runs, failedSteps, untested }: Report): string {
+  const count = runs.filter((run) => run.verdict === verdict).length;
+  const scope = runs.length > 1 && count > 0 ? ` in ${count} of ${runs.length} variations` : "";
+  return [
+    `${verdict === "failed" ? "Failed" : "No verdict"}${scope}.`,
+    ...failedSteps.map(({ line, reason }) => `The step on line ${line} failed, because ${reason}.`),
+    ...untested.map(({ line, reason }) => `The step on line ${line} is untested, because ${reason}.`),
+  ].join(" ");
+}
+
+/** @param today YYYY-MM-DD */
+export function judgeRun({ digest, steps }: ValidTest, { json, error }: RunResult, today: string): Judgment {
+  if (error !== undefined) return { verdict: "unknown", message: `No verdict. ${error}` };
+  const { success, output: report } = v.safeParse(reportSchema, json);
+  if (!success) return { verdict: "unknown", message: "No verdict. The rehearsal's result isn't valid." };
+  const { verdict, runs } = report;
+  if (verdict !== "passed") return { verdict, message: describeProblems(report) };
+  const pass = {
+    on: today,
+    ran: countStepsRun(report),
+    restored: runs.filter(({ outcome }) => outcome === "restored").length,
+    with: [...new Set(runs.flatMap(({ versions }) => versions))].join(", ") || undefined,
+    of: digest,
+  };
+  const variations = runs.length > 1 ? ` Restored service in ${pass.restored} of ${runs.length} variations.` : "";
+  return { verdict, message: `Passed. ${pass.ran} of ${pluralize(steps, "step")} run.${variations}`, pass };
+}
+
+/** Fails a pass whose page claims more than this run did. Anyone can type that line, and only a run can check it. */
+export function checkClaim({ state, pass: claimed }: ValidTest, judgment: Judgment): Judgment {
+  const { pass } = judgment;
+  if (state !== "passed" || claimed === undefined || pass === undefined) return judgment;
+  if (claimed.ran <= pass.ran && claimed.restored <= pass.restored && claimed.on <= pass.on) return judgment;
+  return { verdict: "failed", message: "Failed. It works, but its passed line claims more than this run did.", pass };
+}

@@ -1,0 +1,50 @@
+/** Runs one of an edition's runbooks as `fieldbook rehearse --runbook` would, natively or in a container. */
+import type { ValidTest } from "@fieldbook/content/runbook-tests";
+import { assertCanRun, loadIncident, UnsupportedMachineError } from "@fieldbook/rehearse";
+import type { Environment } from "../../../command-line.ts";
+import { describeError, isUserError } from "../../../terminal.ts";
+import type { Terminal } from "../../../terminal.ts";
+import { runInContainer } from "../../rehearse/container/rehearse-in-container.ts";
+import type { Result, Task } from "../../rehearse/container/protocol.ts";
+import { parseRunbookSource } from "../../rehearse/runbook-source.ts";
+import { testRunbook } from "../../rehearse/run-rehearsal.ts";
+
+export type RunResult = Pick<Result, "json" | "error" | "isUnsupported">;
+
+async function runNatively(
+  { seeds, options, runbook, ...task }: Required<Task>,
+  terminal: Terminal,
+): Promise<RunResult> {
+  let json: object | undefined;
+  try {
+    const incident = loadIncident(task.incident);
+    const parsed = parseRunbookSource(incident, runbook);
+    assertCanRun(incident);
+    const onResult = (result: object): void => void (json = result);
+    await testRunbook(incident, parsed, { ...options, seeds }, { terminal, isJson: false, onResult });
+    return { json };
+  } catch (error) {
+    if (!(error instanceof UnsupportedMachineError)) return { error: describeError(error) };
+    return { error: `${error.message}\nTo run it in Podman or Docker, add --container.`, isUnsupported: true };
+  }
+}
+
+/** Prints the report on each variation as it ends. */
+export async function runRunbook(
+  { file, incident, markdown }: ValidTest & { readonly markdown: string },
+  usesContainer: boolean,
+  terminal: Terminal,
+  environment: Environment,
+): Promise<RunResult> {
+  const source = incident.file ?? incident.name;
+  const seeds = [...loadIncident(source).complications.keys()];
+  const task = { incident: source, seeds, options: { hasTraffic: false }, runbook: { name: file, markdown } };
+  if (!usesContainer) return runNatively(task, terminal);
+  try {
+    return await runInContainer(task, { terminal, isJson: false }, environment);
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    // It only throws before the container has started.
+    return { error: error.message, isUnsupported: true };
+  }
+}
