@@ -32,7 +32,7 @@ export function parsePass(value: unknown): PassRecord | undefined {
 }
 
 /** A failure in CI doesn't change the page, so an old pass may no longer be true. */
-const passLifetimeDays = 90;
+export const passLifetimeDays = 90;
 
 /** Returns the day when a runbook has to be tested again. */
 export const getTestDueDate = ({ on }: PassRecord): string => addDays(on, passLifetimeDays);
