@@ -28,6 +28,7 @@ on_option() {
 print_substate() {
   case $(print_state) in
   active) if [[ $unit = *.timer ]]; then echo waiting; else echo running; fi ;;
+  activating) echo auto-restart ;;
   failed) echo failed ;;
   inactive) echo dead ;;
   esac
@@ -73,13 +74,22 @@ warn_about_settings() {
   for key in "${!setting[@]}"; do
     case $key in
     Type | ExecStart | ExecStop | ExecReload | PIDFile | Description | Documentation | User | Group | WantedBy | X-*) ;;
+    Restart | RestartSec) honors_restart || ignore "$key=" "in $unit" ;;
     *) ignore "$key=" "in $unit" ;;
     esac
   done
 }
 
+# Keeps an automatic restart from undoing a stop that comes at the same moment.
+lock() {
+  [[ $verb =~ start|stop|able$|^mask|default ]] && may_restart || return 0
+  exec 116>> "/run/unit-state/$unit.lock" && flock 116
+}
+
 apply() {
+  lock
   case $verb in
+  auto-restart) auto_restart ;;
   start | default) start ;;
   stop) stop ;;
   restart) stop && start ;;
