@@ -18,6 +18,9 @@ export interface Blocks {
   readonly setup: Block | undefined;
   readonly fault: Block;
   readonly check: Block | undefined;
+  /** Only a team's own system has these two. */
+  readonly request?: Block;
+  readonly stored?: Block | undefined;
 }
 
 interface System extends Servers {
@@ -34,6 +37,10 @@ export function listBlocks(file: IncidentFile, settings: string): Blocks {
     setup: file.setup && toBlock("setup", file.setup),
     fault: toBlock("fault", { code: file.fault, line: file.faultLine }),
     check: file.check && toBlock("check", file.check),
+    ...(file.on === "ours" && {
+      request: toBlock("request", file.request),
+      stored: file.stored && toBlock("stored", file.stored),
+    }),
   };
 }
 
@@ -116,7 +123,7 @@ export async function recordFault(
 }
 
 /** Adds to the hint for a fault that broke nothing, if it may have been waiting for a timer. */
-export async function mentionTimers({ sandbox }: Servers, hint: string): Promise<string> {
+export async function mentionTimers({ sandbox }: Pick<Servers, "sandbox">, hint: string): Promise<string> {
   const hasTimer = [...(await readUnitStates(sandbox)).keys()].some((unit) => unit.includes(".timer on "));
   return hasTimer ? `Timers never fire in a rehearsal, so use a service with a loop. ${hint}` : hint;
 }

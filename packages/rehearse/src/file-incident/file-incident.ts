@@ -1,5 +1,6 @@
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import type { FileIncident } from "../incident.ts";
+import { createOwnIncident } from "../own-system/own-incident.ts";
 import { createCheckoutIncident } from "./checkout-incident.ts";
 import { createShopIncident } from "./shop-incident.ts";
 
@@ -9,5 +10,6 @@ export function createFileIncident(
 ): ReturnType<typeof createShopIncident>;
 export function createFileIncident(file: IncidentFile): FileIncident;
 export function createFileIncident(file: IncidentFile): FileIncident {
+  if (file.on === "ours") return createOwnIncident(file);
   return file.on === "checkout" ? createCheckoutIncident(file) : createShopIncident(file);
 }

@@ -60,7 +60,7 @@ function listReports(output: string, firstLine: number): readonly Report[] {
 const readScript = (name: string): string => readFileSync(new URL(`${name}.sh`, import.meta.url), "utf8");
 
 /** The blank lines give Bash's own messages the file's line numbers. */
-const padCode = ({ code, line }: Block): string => "\n".repeat(line) + code;
+export const padCode = ({ code, line }: Block): string => "\n".repeat(line) + code;
 
 /** Bash counts an `eval`'s lines from its own, so a new shell reads both of these as its first line. */
 function buildFaultScript(block: Block): string {
@@ -71,11 +71,15 @@ function buildFaultScript(block: Block): string {
 /** Builds the script for a setup or a check. It gets a new directory for its psql, which every host can see. */
 async function prepareTracedScript(sandbox: Runner, block: Block): Promise<string> {
   const binDir = await sandbox.must(`cd "$(mktemp -d /usr/local/lib/bin.XXXXXX)"
-    ${writeFile("psql", readScript("strict-psql"))}
     ${writeFile("psqlrc", "\\set ON_ERROR_STOP on\n\\set VERBOSITY terse\n")}
-    chmod +x psql
-    ${postgresPaths}
-    ln -s "$BIN" postgres
+    # A team's own system may not need PostgreSQL, so it may not be installed.
+    set -- /usr/lib/postgresql/*/bin/postgres
+    if [ -e "$1" ]; then
+      ${writeFile("psql", readScript("strict-psql"))}
+      chmod +x psql
+      ${postgresPaths}
+      ln -s "$BIN" postgres
+    fi
     pwd`);
   return `${block.settings}
     ${block.kind === "check" ? "_probe=_report_ignored" : ""}

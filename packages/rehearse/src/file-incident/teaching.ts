@@ -7,16 +7,16 @@ import type { Briefing, Lesson } from "../teaching/teaching.ts";
 import { afterCheck } from "./author-check.ts";
 
 /** The names and the check could give away the cause, so the briefing only says that they exist. */
-const describeExtras = ({ mayChange, check }: IncidentFile): string =>
+export const describeExtras = ({ mayChange, check }: IncidentFile): string =>
   (mayChange.length === 0 ? "" : " This incident does allow a change that its fix needs.") +
   (check === undefined ? "" : " The incident's author also wrote a test of your fix, which may repeat the trigger.");
 
-const reboot: Lesson = {
+export const rebootLesson: Lesson = {
   clue: "On each host, systemctl list-units showed which services start at boot. They read their config again then.",
   fix: "Save your fix in the config, enable whatever you started, and disable whatever caused the outage.",
 };
 
-const fileLessons = {
+export const fileLessons = {
   safeguards: {
     ...sharedLessons.safeguards,
     fix: `${sharedLessons.safeguards.fix} If a correct fix needs this change, add may-change=NAME after "sh fault".`,
@@ -65,7 +65,7 @@ export const describeShopIncident = (file: IncidentFile): Briefing => ({
       clue: "/var/log/shop.log showed each failed request's error.",
       fix: "Start from the latest error, which may not be the one that paged you. Every order has to go through.",
     },
-    "after a reboot": reboot,
+    "after a reboot": rebootLesson,
   },
 });
 
@@ -87,7 +87,7 @@ export const describeCheckoutIncident = (file: IncidentFile): Briefing => ({
       clue: "metrics showed whether requests were failing or timing out, and nginx's log and the app's showed which ones.",
       fix: "Start from the latest error, which may not be the one that paged you. Every customer has to get through.",
     },
-    reboot,
+    reboot: rebootLesson,
     "daily peak": {
       clue: checkout.lessons["daily peak"]!.clue,
       fix: "Remove any limit that's below the peak, and any slow step that you can. Keep enough workers for the rest.",

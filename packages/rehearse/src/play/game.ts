@@ -3,11 +3,12 @@ import { toSingleLine } from "@fieldbook/kernel/printable";
 import { once } from "node:events";
 import type { Writable } from "node:stream";
 import type { Diagnosis } from "../diagnosis.ts";
-import { combineVerdicts } from "../grade.ts";
+import { combineVerdicts, gradeCheck } from "../grade.ts";
 import type { GradedCheck } from "../grade.ts";
 import type { AnyIncident, IncidentEvent } from "../incident.ts";
 import { getComplication, Rehearsal, settingsFile } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
+import { checkControl, planPlayedControl } from "../runbook/control.ts";
 import { readWorkedSolution, solutionFile } from "../runbook/read-runbook.ts";
 import { writeFile } from "../sandbox/write-file.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
@@ -132,13 +133,26 @@ export class Game {
     const hasChangedHosts = (await this.#readFingerprint()) !== this.#fingerprint;
     const checks = await this.#rehearsal.grade(onStage);
     const { changes, unchecked, diagnosis, events } = this.#rehearsal;
-    const result = { checks, timeline: this.#rehearsal.getTimeline(), changes, unchecked, diagnosis, events };
+    const timeline = this.#rehearsal.getTimeline();
+    const control = combineVerdicts(checks) === "passed" ? await this.#confirmPass(timeline, onStage) : [];
+    const result = { checks: [...checks, ...control], timeline, changes, unchecked, diagnosis, events };
     const hasTried = hasChangedHosts || this.#rehearsal.recorder.hasEverRecovered || showsAttempt(result);
     return { seed: this.#seed, hasTraffic: this.#hasTraffic, ...result, isRevealed: hasTried || this.#hasSeenCause };
   }
 
   stop(): Promise<void> {
     return this.#rehearsal.stop();
+  }
+
+  /** A team's own system can recover by itself, as when it works through a flood, and that mustn't earn a pass. */
+  async #confirmPass(timeline: Timeline, onStage?: (stage: string) => void): Promise<readonly GradedCheck[]> {
+    const incident = this.#incident;
+    if (incident.file?.on !== "ours") return [];
+    const plan = planPlayedControl(timeline);
+    if (typeof plan !== "number") return plan === undefined ? [] : [gradeCheck(incident, plan, false)];
+    onStage?.("checking that doing nothing fails");
+    await this.stop();
+    return [await checkControl(incident, plan, {})];
   }
 
   /** Returns the next hint. After the last one, they start over. */

@@ -1,10 +1,11 @@
 // Shows that a team's incident wouldn't have ended by itself, by running it again and doing nothing.
+import type { Timeline, TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { isUserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import { combineVerdicts, gradeCheck } from "../grade.ts";
 import type { GradedCheck } from "../grade.ts";
-import type { Check, FileIncident } from "../incident.ts";
+import type { AnyIncident, Check } from "../incident.ts";
 import { Rehearsal } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
 
@@ -28,7 +29,23 @@ export function judgeControl(checks: readonly GradedCheck[], seconds: number): C
   return { ...control, ok: undefined, saw };
 }
 
-async function gradeWaiting(incident: FileIncident, seconds: number, options: RehearsalOptions) {
+/** A player who takes longer than this doesn't have to wait as long again for a control. */
+const maxPlayedSeconds = 60;
+
+/** Matches `help`, `hint`, and the other commands that can't have fixed anything. */
+const isIdle = ({ text }: TimelineCommand): boolean =>
+  /^(?:clear|help|hint|status|true|sleep [\d.]+|[\s;])*$/u.test(text);
+
+/** Decides how to confirm a player's pass: with a control that waits this many seconds, with a check, or not at all. */
+export function planPlayedControl({ commands, recoveredAt }: Timeline): number | Check | undefined {
+  if (commands.every((command) => isIdle(command) || command.at > (recoveredAt ?? Infinity))) {
+    const saw = "service came back before you ran any command, so the fault ends by itself";
+    return { ...control, ok: undefined, saw };
+  }
+  return recoveredAt !== undefined && recoveredAt <= maxPlayedSeconds ? recoveredAt : undefined;
+}
+
+async function gradeWaiting(incident: AnyIncident, seconds: number, options: RehearsalOptions) {
   const rehearsal = await Rehearsal.start(incident, 0, options);
   try {
     await sleep(seconds * 1000);
@@ -39,7 +56,7 @@ async function gradeWaiting(incident: FileIncident, seconds: number, options: Re
 }
 
 export async function checkControl(
-  incident: FileIncident,
+  incident: AnyIncident,
   seconds: number,
   options: RehearsalOptions,
 ): Promise<GradedCheck> {

@@ -1,0 +1,107 @@
+// Runs a team's own programs in an empty sandbox, and grades the recovery without knowing anything about them.
+import type { OwnIncidentFile } from "@fieldbook/content/incident-file";
+import assert from "node:assert";
+import { afterCheck, runAuthorCheck } from "../file-incident/author-check.ts";
+import { listBlocks } from "../file-incident/blocks.ts";
+import { toComplication } from "../file-incident/teaching.ts";
+import type { Check, FileIncident } from "../incident.ts";
+import { judgePrograms, readOverrides } from "./check-programs.ts";
+import { judgeService, watchService } from "./check-service.ts";
+import type { ServiceResult } from "./check-service.ts";
+import { judgeServices, listStopped, readServices, watchServices } from "./check-services.ts";
+import { checkStored, listAcknowledged, listLimits } from "./check-stored.ts";
+import { breakSystem, startSystem } from "./prepare.ts";
+import type { Comparison } from "./prepare.ts";
+import { requestsInRow } from "./streak.ts";
+import { bootPatienceSeconds, getStallSeconds, rebootAndWatch } from "./system.ts";
+import type { OwnSystem } from "./system.ts";
+import { describeOwnIncident, describeUnchecked, getServiceName } from "./teaching.ts";
+
+interface GradedSystem extends OwnSystem {
+  /** It's set at the alert. */
+  comparison?: Comparison;
+  /** The latest service check's result. It's absent if a runbook stopped, since that skips them. */
+  isServed?: boolean;
+  hasCheckedStored?: true;
+}
+
+/** The time that a fix gets to take effect. */
+const fixPatienceSeconds = 20;
+
+/** This streak takes over ten seconds, so it also catches a job that starts at boot and brings the fault back. */
+const requestsAfterReboot = 2 * requestsInRow;
+
+function getComparison({ comparison }: GradedSystem): Comparison {
+  assert(comparison !== undefined, "The grade can't come before the fault.");
+  return comparison;
+}
+
+function judge(system: GradedSystem, name: string, result: ServiceResult): Check {
+  system.isServed = result.kind === "served";
+  const wasUnreadableAtAlert = getComparison(system).stored.atAlert === undefined;
+  return judgeService(name, result, { outage: getServiceName(system.file), wasUnreadableAtAlert });
+}
+
+async function checkService(system: GradedSystem, name: string, patienceSeconds: number): Promise<Check> {
+  return judge(system, name, await watchService(system.customers, { inRow: requestsInRow, patienceSeconds }));
+}
+
+async function checkRecovery(system: GradedSystem, onStage?: (stage: string) => void): Promise<readonly Check[]> {
+  const { sandbox, customers } = system;
+  const { required, servicesAtAlert } = getComparison(system);
+  const service = await checkService(system, "service", fixPatienceSeconds);
+  customers.emit("checked", service.ok === true);
+  if (service.ok !== true) return [service];
+  const stopped = listStopped(required, servicesAtAlert, await readServices(sandbox));
+  onStage?.("rebooting");
+  const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot);
+  const rebooted = judge(system, "after a reboot", result);
+  if (rebooted.ok !== true) return [service, rebooted];
+  return [service, rebooted, judgeServices(stopped, await watchServices(sandbox, required, servicesAtBoot))];
+}
+
+async function checkDamage(system: GradedSystem): Promise<readonly Check[]> {
+  const { file, sandbox, customers } = system;
+  const { healthyOverrides, overridesAtAlert, stored } = getComparison(system);
+  const programs = judgePrograms(healthyOverrides, overridesAtAlert, await readOverrides(sandbox));
+  // While the system is down, work that's waiting looks the same as work that's lost.
+  if (file.stored === undefined || !(system.isServed ?? (await customers.isHealthyNow()))) return [programs];
+  system.hasCheckedStored = true;
+  const limits = listLimits(listAcknowledged(customers.ledger), stored);
+  return [await checkStored(customers, limits, getStallSeconds(system)), programs];
+}
+
+export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSystem> {
+  const { check } = listBlocks(file, "");
+  return {
+    name: file.path,
+    file,
+    ...describeOwnIncident(file),
+    programs: [],
+    hosts: file.hosts,
+    volumes: ["/var/lib"],
+    user: "oncall",
+    settings: "",
+    start: (sandbox) => startSystem(sandbox, file),
+    getClient: ({ customers }) => customers,
+    complications: [
+      toComplication(file, async (system: GradedSystem) => {
+        system.comparison = await breakSystem(system);
+      }),
+    ],
+    // We don't know what an unfamiliar system's errors mean, so the debrief mustn't say that the fault is still there.
+    hasFault: () => Promise.resolve(undefined),
+    checkRecovery,
+    checkDamage,
+    ...(check !== undefined && {
+      // The block may restart a host.
+      checkLast: (system) =>
+        runAuthorCheck(system.sandbox, check, () => checkService(system, afterCheck, bootPatienceSeconds)),
+    }),
+    describeUnchecked: (system) =>
+      describeUnchecked(file, {
+        hasCheckedStored: system.hasCheckedStored === true,
+        excused: getComparison(system).stored.excused.size,
+      }),
+  };
+}

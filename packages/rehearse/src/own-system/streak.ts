@@ -1,0 +1,54 @@
+// Decides whether service is back, and whether a fault has caused a lasting outage, from the requests in a ledger.
+import type { Entry } from "./ledger.ts";
+
+export const hasError = ({ error }: Entry): boolean => error !== undefined;
+
+/** A fault may only fail some requests, so it takes this many in a row, or over five seconds, to show that it's gone. */
+export const requestsInRow = 20;
+
+/** The time that an outage has to last. Without it, a fast machine would confirm a brief one before it ended. */
+const minOutageSeconds = 3;
+
+/** The number of requests that may still succeed after the fault, as they use up the last connections or disk space. */
+const maxRequestsBeforeOutage = 100;
+
+/** Counts the successes since the last failure, up to the first request that's still waiting to be stored. */
+export function countStreak(entries: readonly Entry[]): number {
+  const sinceFailure = entries.slice(entries.findLastIndex(hasError) + 1);
+  const firstWaiting = sinceFailure.findIndex(({ state }) => state === "waiting");
+  return firstWaiting === -1 ? sinceFailure.length : firstWaiting;
+}
+
+/** The size of the backlog at a time from `readClock`. */
+export interface BacklogSample {
+  readonly at: number;
+  readonly size: number;
+}
+
+/** Whether the backlog is smaller than it was this many seconds ago. It's `true` until there's that much history. */
+export function isShrinking(samples: readonly BacklogSample[], seconds: number): boolean {
+  const latest = samples.at(-1)!;
+  const earlier = samples.findLast(({ at }) => at <= latest.at - seconds);
+  return earlier === undefined || latest.size < earlier.size;
+}
+
+/**
+ * Judges the requests that ended after a fault began. Returns `undefined` if it's too soon to tell.
+ *
+ * @param faultEndedAt An outage that's over by the end of the fault's own script doesn't count.
+ */
+export function judgeOutage(
+  entries: readonly Entry[],
+  faultEndedAt: number,
+): "lasting" | "no effect" | "healed" | undefined {
+  const later = entries.filter(({ startedAt }) => startedAt >= faultEndedAt);
+  const onset = later.find(hasError);
+  const streak = countStreak(later);
+  if (onset === undefined) {
+    if (streak < maxRequestsBeforeOutage) return undefined;
+    return entries.some(hasError) ? "healed" : "no effect";
+  }
+  if (later.findLast(hasError)!.startedAt >= onset.startedAt + minOutageSeconds) return "lasting";
+  // An outage that builds up slowly can begin with a stray failure.
+  return streak < maxRequestsBeforeOutage ? undefined : "healed";
+}
