@@ -19,10 +19,11 @@ it.skipIf(missing !== undefined)(`the probe guide's CI job passes actionlint ${m
   expect(await runProgram("actionlint", ["-"], { input })).toMatchObject({ exitCode: 0, stdout: "" });
 });
 
-it.skipIf(missing !== undefined)(`a new edition's workflow passes actionlint ${missing ?? ""}`.trim(), async () => {
+it.skipIf(missing !== undefined)(`a new edition's workflows pass actionlint ${missing ?? ""}`.trim(), async () => {
   await runFieldbook("edition", "new", join(dir, "ours"));
-  const input = readFileSync(join(dir, "ours/.github/workflows/check-edition.yml"), "utf8");
-  expect(await runProgram("actionlint", ["-"], { input })).toMatchObject({ exitCode: 0, stdout: "" });
+  const files = globSync(join(dir, "ours/.github/workflows/*.yml"));
+  expect(files).toHaveLength(2);
+  expect(await runProgram("actionlint", files)).toMatchObject({ exitCode: 0, stdout: "" });
 });
 
 it.each([

@@ -1,7 +1,9 @@
+import { sourceDir } from "@fieldbook/installation";
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 import { findCloneSource, findInstalledSource } from "./package-source.ts";
 
@@ -9,6 +11,7 @@ const { dir, writeTempFile } = useTempDir();
 const read = (path: string): string => readFileSync(join(dir, path), "utf8");
 const tarball = writeTempFile("fieldbook-1.2.3.tgz", "packed");
 const create = (name: string, source: string) => runFieldbook("edition", "new", join(dir, name), "--package", source);
+const workflows = [".github/workflows/check-edition.yml", ".github/workflows/test-runbooks.yml"];
 const gitUrl = "git+https://git.example/fieldbook.git";
 
 it("copies the tarball, so that the edition installs anywhere", async () => {
@@ -22,12 +25,21 @@ it("copies the tarball, so that the edition installs anywhere", async () => {
 });
 
 it("keeps the content of existing dotfiles", async () => {
-  for (const name of [".gitignore", ".npmrc", ".github/workflows/check-edition.yml"])
-    writeTempFile(`cloned/${name}`, "# mine");
+  for (const name of [".gitignore", ".npmrc", ...workflows]) writeTempFile(`cloned/${name}`, "# mine");
   await create("cloned", gitUrl);
   expect(read("cloned/.gitignore")).toMatch(/^# mine\n\/dist\/\nnode_modules\/\n/);
   expect(read("cloned/.npmrc")).toBe("# mine\nallow-git=root\n");
-  expect(read("cloned/.github/workflows/check-edition.yml")).toBe("# mine");
+  expect(workflows.map((file) => read(`cloned/${file}`))).toEqual(["# mine", "# mine"]);
+});
+
+it("writes the runbook workflow that the guide shows, with no secrets or write access", async () => {
+  await create("tested", tarball);
+  const workflow = read("tested/.github/workflows/test-runbooks.yml");
+  expect(readFileSync(join(sourceDir, "docs/guides/edition.md"), "utf8")).toContain(`\`\`\`yaml\n${workflow}\`\`\``);
+  const { on, permissions } = parse(workflow) as Record<string, object>;
+  expect([Object.keys(on!), permissions]).toEqual([["push", "pull_request", "schedule"], { contents: "read" }]);
+  expect(workflow).toContain("persist-credentials: false");
+  expect(workflow).not.toMatch(/secrets|write/);
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { addLines, writeFile } from "../../files.ts";
 import { isUserError } from "../../terminal.ts";
 import { packInstalled } from "./pack-installed.ts";
@@ -9,6 +9,7 @@ import type { PackageSource } from "./package-source.ts";
 const scripts = {
   start: "fieldbook open .",
   test: "fieldbook edition check . --strict && fieldbook edition status .",
+  "test:runbooks": "fieldbook edition test .",
   build: "fieldbook edition build .",
   serve: "fieldbook serve .",
 };
@@ -16,7 +17,7 @@ const scripts = {
 /** Every clone needs these for `npm ci`, but common ignore rules such as `*.tgz` and `vendor/` would leave them out. */
 const installInputs = ["!/package-lock.json", "!/vendor/", "!/vendor/*.tgz", "!/vendor/*.tar.gz"];
 
-const workflow = `name: Check
+const checkWorkflow = `name: Check
 on: [push, pull_request]
 permissions:
   contents: read
@@ -35,17 +36,49 @@ jobs:
       - run: npm test
 `;
 
+/** It runs contributors' scripts, so it gets no secrets, and its token can only read. The guide shows it too. */
+const runbooksWorkflow = `name: Test runbooks
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 5 * * 1"
+permissions:
+  contents: read
+jobs:
+  runbooks:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      # The sandbox needs user namespaces.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm install
+      # This fails if no page has testedBy. In that case, delete this file.
+      - run: npx --no-install fieldbook edition test . --container
+`;
+
+const workflows = { "check-edition.yml": checkWorkflow, "test-runbooks.yml": runbooksWorkflow };
+
 const formatReadme = (title: string): string => `# ${title.replaceAll(/\s+/g, " ").replaceAll(/[\\`*_[\]<&#]/g, "\\$&")}
 
 Our edition of Fieldbook. To add a page, put a Markdown file in \`pages/\`. To replace the answer at \`/answers/SLUG/\`, save \`answers/SLUG.md\`. To change a chapter, edit \`edition.yaml\`.
 
 \`\`\`sh
 npm install
-npm start       # a preview that reloads when you save
-npm test        # checks the links, and our changes to the handbook
-npm run build   # builds the site into dist/
-npm run serve   # the team server, which needs Node 24
+npm start               # a preview that reloads when you save
+npm test                # checks the links, the incidents, and our changes to the handbook
+npm run test:runbooks   # runs each runbook that has testedBy against its incident
+npm run build           # builds the site into dist/
+npm run serve           # the team server, which needs Node 24
 \`\`\`
+
+To show a runbook's pass on its page, run \`npm run test:runbooks -- --record\`, and commit the result. Without Linux and its servers, add \`--container\`.
 
 To upgrade, put the new tarball in \`vendor/\` and run \`npm install ./vendor/FILE.tgz\`, or install its Git URL. Don't run \`npm install fieldbook\`: that name on npm isn't Fieldbook's.
 
@@ -97,9 +130,11 @@ export function writeProjectFiles(dir: string, title: string, source: PackageSou
     "erasures.txt",
   ]);
   addLines(join(dir, ".gitignore"), installInputs);
-  const workflowFile = join(dir, ".github", "workflows", "check-edition.yml");
-  mkdirSync(dirname(workflowFile), { recursive: true });
-  if (!existsSync(workflowFile)) writeFile(workflowFile, workflow, false);
+  const workflowsDir = join(dir, ".github", "workflows");
+  mkdirSync(workflowsDir, { recursive: true });
+  for (const [name, text] of Object.entries(workflows)) {
+    if (!existsSync(join(workflowsDir, name))) writeFile(join(workflowsDir, name), text, false);
+  }
   const fix = `Before you share it, run npm install there with Fieldbook's tarball or Git URL, or create it again with --package.\n`;
   if (source === undefined || fieldbook === undefined)
     return `It doesn't depend on Fieldbook yet, because ${problem}. ${fix}`;

@@ -12,7 +12,7 @@ it("has a postmortem that can be played", () => {
   ]);
 });
 
-it.each(["pages/README.md", "pages/postmortems/playable.md"])(
+it.each(["pages/README.md", "pages/postmortems/playable.md", "pages/postmortems/playable-runbook.md"])(
   "marks %s as a placeholder, for a team's wiki",
   (path) => {
     expect(starterFiles[path]!.split("---\n")[1]).toMatch(/^placeholder: true /mu);

@@ -1,4 +1,4 @@
-/** The front page and the example postmortems in a new edition, by path. */
+/** The front page, the example postmortems, and the example runbook in a new edition, by path. */
 export const starterFiles: Readonly<Record<string, string>> = {
   "pages/README.md": `---
 placeholder: true # Your own index.md or readme.md replaces this page. Remove this line if you rewrite it.
@@ -22,7 +22,7 @@ placeholder: true # A SUMMARY.md doesn't have to list this page. Remove this lin
 # Playable example: a timeout
 
 > [!NOTE]
-> This outage is made up. Replace it with one of yours, or delete it.
+> This outage is made up. Replace it with one of yours, or delete it along with the runbook that it tests.
 
 ## Alert
 
@@ -58,6 +58,53 @@ systemctl enable --now report
 
 A new report locked the orders table to get consistent totals, and held the lock until it finished. Restarting the
 database released the lock, but only until the report ran again.
+`,
+  "pages/postmortems/playable-runbook.md": `---
+status: example # Search ranks an example lower, so remove this from a real page.
+placeholder: true # A SUMMARY.md doesn't have to list this page. Remove this line from a real page too.
+testedBy: postmortems/playable
+---
+
+# Tested runbook example: checkout is timing out
+
+> [!NOTE]
+> This runbook is made up, and gives away the playable example's fix. \`npm run test:runbooks\` runs its commands
+> against that incident. To do the same for yours, see [the guide](/docs/guides/edition/#test-your-runbooks).
+
+## 1. Find the session that holds the lock
+
+\`\`\`sh
+psql -Atc "SELECT 'blocked by', pid, query FROM pg_locks JOIN pg_stat_activity USING (pid)
+  WHERE relation = 'orders'::regclass AND mode = 'AccessExclusiveLock' AND granted"
+\`\`\`
+
+**Expect** a line that starts with \`blocked by\`. If there's none, the orders table isn't locked, so call the database team.
+
+## 2. Check that the sales report is running
+
+\`\`\`sh
+systemctl status report
+\`\`\`
+
+**Expect** it to show \`Active: active\`. Otherwise, find out who owns the session before you end it.
+
+## 3. Disable the report, and end its session
+
+Disable it first, or it will take the lock again at the next boot.
+
+\`\`\`sh
+systemctl disable --now report
+psql -c "SELECT pg_terminate_backend(pid) FROM pg_locks
+  WHERE relation = 'orders'::regclass AND mode = 'AccessExclusiveLock' AND granted"
+\`\`\`
+
+## 4. Tell the sales team
+
+The sandbox has no email, so this block is marked \`manual\`, and the test skips it.
+
+\`\`\`sh manual
+echo "We disabled the daily report, because it blocked checkout." | mail -s "No report today" sales@example.org
+\`\`\`
 `,
   "pages/postmortems/example.md": `---
 status: example # Search ranks an example lower, so remove this from a real page.

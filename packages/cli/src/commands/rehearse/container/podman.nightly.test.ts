@@ -133,6 +133,24 @@ describe.skipIf(!hasRootlessPodman())("rehearse --container (needs rootless Podm
     expect((await ended).out).toContain("status 1");
   });
 
+  it("runs a new edition's workflow command, and only counts a person's game as their pass", async () => {
+    const [node, script] = host.command;
+    const run = (cwd: string, ...args: string[]) =>
+      watch(spawn(node, [script, ...args], { ...host.options, cwd: inWorkDir(cwd) })).ended;
+    writeFileSync(inWorkDir("fieldbook-1.2.3.tgz"), "");
+    await run(".", "edition", "new", "starter", "--package", "fieldbook-1.2.3.tgz");
+    const workflow = readFileSync(inWorkDir("starter/.github/workflows/test-runbooks.yml"), "utf8");
+    const tested = await run("starter", .../(?<=--no-install fieldbook ).*/u.exec(workflow)![0].split(" "));
+    expect(tested.status, tested.out + tested.err).toBe(0);
+    expect((await run("starter", "rehearse")).out).toContain("0 of 1 passed");
+    const { typeAfter, ended } = play("starter/pages/postmortems/playable.md");
+    const fix = "systemctl disable --now report; ssh db1 systemctl restart postgresql; exit";
+    await typeAfter(/\(rehearsal: .*\) app:/u, `${fix}\r`);
+    await typeAfter(/postmortems\/playable, 1 of 1 passed.*is over/su, "leave\r");
+    await ended;
+    expect((await run("starter", "rehearse")).out).toContain("1 of 1 passed");
+  });
+
   it("ends at Ctrl-C while a game's servers start", async () => {
     const { typeAfter, ended } = play("failover");
     await typeAfter("Starting the servers", "\u0003");
