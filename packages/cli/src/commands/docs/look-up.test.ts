@@ -17,6 +17,13 @@ it("doesn't apply a chapter's review status to a company's answer", () => {
   expect(readSection(docs, "physics/queues#stock")).toMatch(/\*\*Review status:\*\* Drafted by a model\.$/);
 });
 
+it("prints a runbook's test status once, with the page or with any of its sections", () => {
+  const markdown = "# Unlock\n\n**Test status:** Passed.\n<!-- Test: Passed. -->\n\n## Steps\n\nUnlock it.\n";
+  const docs = { title: "Acme's handbook", pages: new Map([["pages/unlock", markdown]]) };
+  for (const id of ["pages/unlock", "pages/unlock#steps"])
+    expect(readSection(docs, id).match(/.*Passed.*/g)).toEqual(["**Test status:** Passed."]);
+});
+
 const redirected = {
   title: "Ours",
   pages: new Map([

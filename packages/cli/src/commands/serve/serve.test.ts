@@ -123,6 +123,8 @@ it("notices edits to a base, and keeps watching a directory that was replaced", 
     () => writeTempFile("unit/pages/b.md", "# B"),
     () => writeTempFile("unit/pages/target/c.md", "# C"),
     () => writeTempFile("unit/pages/.gitbook/assets/d.png", ""),
+    () => writeTempFile("unit/pages/incident/.env", ""),
+    () => writeTempFile("unit/pages/incident/.env", "WORKERS=2"),
   ]) {
     change();
     expect(await watcher.waitForChange(AbortSignal.timeout(30_000))).toBe(true);

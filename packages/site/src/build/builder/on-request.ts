@@ -5,7 +5,7 @@ import { bookDir } from "@fieldbook/book/dir";
 import { parseAhead } from "@fieldbook/content/parse-ahead";
 import { isPackaged } from "@fieldbook/installation";
 import { mkdirSync, rmSync } from "node:fs";
-import { relative, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import type { ScriptBundle } from "../bundles/bundle-scripts.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { ModuleReloader } from "./module-reloader.ts";
@@ -92,6 +92,11 @@ async function buildEverything(): Promise<void> {
 
 /** Discards as little as possible, because loading the book takes much longer than rendering a page. */
 function invalidate(file: string): void {
+  // An edition's scripts and stylesheets aren't the site's code, but they can be part of a runbook's test.
+  if (book?.edition?.edition.chain.some((editionDir) => file.startsWith(join(editionDir, "pages", "/"))) === true) {
+    [build, content, book] = [undefined, undefined, undefined];
+    return;
+  }
   const path = relative(repositoryRoot, file);
   const isCode = file.endsWith(".ts");
   // A failed import may have been missing this file.

@@ -2,8 +2,11 @@ import { fstatSync, lstatSync, readdirSync, watch } from "node:fs";
 import type { FSWatcher, Stats } from "node:fs";
 import { basename, join } from "node:path";
 
-/** Hidden files, logs, tests, and editors' temporary files. Vim creates "4913" to test a directory. */
-const ignoredName = /^(?:\..*|node_modules|nohup\.out|4913|sed\w{6})$|~$|\.log$|\.(?:test\.ts|tmp)(?:$|\.)/;
+/** Editors' temporary files, and the like. Vim creates "4913" to test a directory. */
+const temporaryName = /^(?:\.#.*|\..*\.sw[a-p]|\.DS_Store|nohup\.out|4913|sed\w{6})$|~$|\.tmp(?:$|\.)/;
+
+/** Hidden files, packages, logs, and tests. */
+const ignoredName = /^(?:\..*|node_modules)$|\.log$|\.test\.ts(?:$|\.)/;
 
 const generatedName = /^(?:dist|dist\.building-.*|target|testdata)$/;
 
@@ -33,9 +36,11 @@ function tryStat(path: string): Stats | undefined {
 
 function isIgnored(root: string, path: string, isDir: boolean): boolean {
   const name = basename(path);
-  if (!path.startsWith(join(root, "pages", "/"))) return ignoredName.test(name) || generatedName.test(name);
+  if (!path.startsWith(join(root, "pages", "/")))
+    return [temporaryName, ignoredName, generatedName].some((pattern) => pattern.test(name));
   // An edition's pages can be in a directory of any name, and GitBook keeps their images in a hidden one.
-  return isDir ? name === ".git" || name === "node_modules" : ignoredName.test(name);
+  // A file of any name can be part of an incident, and changing it ends a runbook's pass.
+  return isDir ? name === ".git" || name === "node_modules" : temporaryName.test(name);
 }
 
 /**

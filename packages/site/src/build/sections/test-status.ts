@@ -49,7 +49,7 @@ export function renderOwnTest(chapter: Chapter, headingId?: string): string {
 export function formatOwnTest(chapter: Chapter, headingId?: string): string {
   const status = findTestStatus(chapter, headingId);
   if (status === undefined) return "";
-  return `**Test status:** ${describeTest(status, escapeMarkdown)}\n\n${formatAnnotation("Test", describeTest(status))}`;
+  return `**Test status:** ${describeTest(status, escapeMarkdown)}\n${formatAnnotation("Test", describeTest(status))}`;
 }
 
 function getTestName(block: Block): string | undefined {
