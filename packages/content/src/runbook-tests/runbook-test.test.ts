@@ -182,7 +182,10 @@ it("ignores a page that only mentions the key", () => {
 
 it.each([{ ran: 5 }, { restored: 2 }])("ignores the impossible record %j", (counts) => {
   const test = read(record(runbook, counts));
-  expect(test).toMatchObject({ state: "not passed", problems: [{ problem: expect.stringContaining("isn't valid") }] });
+  expect(test).toMatchObject({
+    state: "not passed",
+    problems: [{ problem: expect.stringContaining("isn't valid") as string }],
+  });
 });
 
 it("gives each published page its status, and reports a name that leads nowhere", () => {
@@ -192,7 +195,7 @@ it("gives each published page its status, and reports a name that leads nowhere"
   const { warnings } = assemble();
   expect(listStatuses()).toEqual({
     "pages/lost": { state: "invalid" },
-    "pages/unlock": { state: "passed", pass: expect.any(Object), steps: 4, variations: 1, due: "2027-04-05" },
+    "pages/unlock": { state: "passed", pass: expect.any(Object) as object, steps: 4, variations: 1, due: "2027-04-05" },
   });
   expect(warnings.map(({ message }) => message)).toEqual([expect.stringMatching(/^ours\/pages\/lost\.md:2: /u)]);
 });

@@ -132,6 +132,7 @@ it("reports each block that it can't run, and never runs a manual one", async ()
     undefined,
   ]);
   expect(steps[1]!.fix).toContain("`sql manual`");
+  expect(steps.flatMap(({ excused }) => excused ?? [])).toEqual(["prod-psql wasn't found"]);
 });
 
 it("leaves the shell's traps, special parameters, and redirected output to the runbook", async () => {

@@ -59,7 +59,10 @@ it("records a pass on one line, and changes nothing else", async () => {
   const original = `\uFEFF${runbook.replaceAll("\n", "\r\n")}`;
   const { dir, read } = createEdition({ "pages/ops/memory.md": original });
   chmodSync(join(dir, "pages/ops/memory.md"), 0o662);
-  expect(await runTest(passed, [dir, "--record"])).toMatchObject({ code: 0, out: expect.stringContaining("Recorded") });
+  expect(await runTest(passed, [dir, "--record"])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("Recorded") as string,
+  });
   expect(read()).not.toBe(original);
   expect(read().replace(/^passed: .*\r\n/mu, "")).toBe(original);
   expect(statSync(join(dir, "pages/ops/memory.md")).mode & 0o777).toBe(0o662);
@@ -112,7 +115,10 @@ it.each([
   const { dir, read, write } = createEdition();
   await runTest(passed, [dir, "--record"]);
   write("pages/ops/memory.md", read().replace(before, after));
-  expect(await runTest(passed, [dir])).toMatchObject({ code: 1, out: expect.stringContaining("claims more") });
+  expect(await runTest(passed, [dir])).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("claims more") as string,
+  });
   expect((await runTest(passed, [dir, "--record"])).code).toBe(0);
   expect(read()).not.toContain(after);
 });
@@ -121,7 +127,10 @@ it("offers a new line for a pass that's due", async () => {
   const { dir, read, write } = createEdition();
   await runTest(passed, [dir, "--record"]);
   write("pages/ops/memory.md", read().replace(/on: [\d-]+/u, "on: 2020-01-01"));
-  expect(await runTest(passed, [dir])).toMatchObject({ code: 0, out: expect.stringContaining("add --record") });
+  expect(await runTest(passed, [dir])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("add --record") as string,
+  });
 });
 
 it("doesn't count a step that was skipped, or whose commands were missing", async () => {
@@ -142,9 +151,13 @@ it("has no verdict if one runbook can't be tested, and still runs the others", a
   expect(JSON.parse(out)).toMatchObject({
     verdict: "unknown",
     runbooks: [
-      { file: "pages/latin-1.md", verdict: "unknown", message: expect.stringContaining("UTF-8") },
+      { file: "pages/latin-1.md", verdict: "unknown", message: expect.stringContaining("UTF-8") as string },
       { file: "pages/ops/memory.md", incident: "redis-full", verdict: "passed" },
-      { file: "answers/lost.md", verdict: "unknown", message: expect.stringContaining("lost.md:2: testedBy names") },
+      {
+        file: "answers/lost.md",
+        verdict: "unknown",
+        message: expect.stringContaining("lost.md:2: testedBy names") as string,
+      },
     ],
   });
 });
@@ -153,7 +166,7 @@ it("has no verdict if a pass can't be recorded", async () => {
   const { dir } = createEdition({ "pages/ops/memory.md": Buffer.from(`\uFEFF${runbook}`, "utf16le") });
   expect(await runTest(passed, [dir, "--record"])).toMatchObject({
     code: 2,
-    out: expect.stringContaining("wasn't recorded"),
+    out: expect.stringContaining("wasn't recorded") as string,
   });
 });
 
@@ -184,5 +197,8 @@ it.each([
 it("has no verdict for an edition without tests, even if its base has some", async () => {
   const { dir: base } = createEdition();
   const { dir } = createEdition({ "edition.yaml": `base: ${base.split("/").at(-1)}\n`, "pages/ops/memory.md": steps });
-  expect(await runTest(passed, [dir])).toMatchObject({ code: 2, err: expect.stringContaining("nothing to test") });
+  expect(await runTest(passed, [dir])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("nothing to test") as string,
+  });
 });
