@@ -2,7 +2,7 @@ import { sourceDir } from "@fieldbook/installation";
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { baseImage, hasRootlessPodman, startPodman } from "./podman.fixture.ts";
@@ -110,6 +110,19 @@ describe.skipIf(!hasRootlessPodman())("rehearse --container (needs rootless Podm
     expect(readFileSync(page, "utf8")).toMatch(/fieldbook rehearse --container \S+\.\/-outage, May 3: db\.md/u);
     expect(statSync(page).uid).toBe(host.options.uid);
     expect(invalid).toMatchObject({ status: 2, err: expect.stringContaining("fieldbook: bad one.md:1: ") as unknown });
+  });
+
+  it("records a pass for an edition's runbook", async () => {
+    const example = readFileSync(join(sourceDir, "docs/examples/incidents/forgotten-job.md"), "utf8");
+    mkdirSync(inWorkDir("ours/pages"), { recursive: true });
+    chownSync(inWorkDir("ours/pages"), host.options.uid, host.options.gid);
+    writeFileSync(inWorkDir("ours/edition.yaml"), "");
+    writeFileSync(inWorkDir("ours/pages/job.md"), `---\ntestedBy: job\n---\n${example}`);
+    const [node, script] = host.command;
+    const args = [script, "edition", "test", "ours", "--container", "--record"];
+    const { status, out } = await watch(spawn(node, args, host.options)).ended;
+    expect([status, out]).toEqual([0, expect.stringMatching(/restored service.*1 of 1 step run/su)]);
+    expect(readFileSync(inWorkDir("ours/pages/job.md"), "utf8")).toMatch(/^passed: .*PostgreSQL/mu);
   });
 
   it("plays in a terminal, survives Ctrl-C in the shell, and saves the pass and debrief before leave", async () => {
