@@ -1,11 +1,10 @@
-import type { PassRecord } from "./pass-record.ts";
-
 /** What a page may say about its test. It has nothing from the incident, which may be a draft. */
 export type TestStatus =
   | { readonly state: "invalid" | "not passed" | "changed" }
   | {
       readonly state: "passed";
-      readonly pass: PassRecord;
+      /** The fields of the `passed:` line that readers see. */
+      readonly pass: { readonly on: string; readonly ran: number; readonly restored: number; readonly with?: string };
       readonly steps: number;
       readonly variations: number;
       /** The day when it has to be tested again. */
