@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { writeRuntimesIncident } from "../runtimes.fixture.ts";
 import { baseImage, hasRootlessPodman, startPodman } from "./podman.fixture.ts";
 
 const patiently = { timeout: 400_000, interval: 200 };
@@ -123,6 +124,18 @@ describe.skipIf(!hasRootlessPodman())("rehearse --container (needs rootless Podm
     const { status, out } = await watch(spawn(node, args, host.options)).ended;
     expect([status, out]).toEqual([0, expect.stringMatching(/restored service.*1 of 1 step run/su)]);
     expect(readFileSync(inWorkDir("ours/pages/job.md"), "utf8")).toMatch(/^passed: .*PostgreSQL/mu);
+  });
+
+  it("adds a layer with an incident's packages once, and runs its Python, Node.js, Go, and Java", async () => {
+    const args = writeRuntimesIncident(host.options.cwd);
+    const first = await start(...args).ended;
+    expect(first).toMatchObject({ status: 0, err: expect.stringMatching(/golang-go.*Built/su) as unknown });
+    const images = host.podman("images", "--quiet", "localhost/fieldbook-rehearse").split("\n");
+    const [stock, own] = images.map((id) => host.podman("inspect", "--format", "{{index .RootFS.Layers 1}}", id));
+    expect([images.length, own]).toEqual([2, stock]);
+    writeFileSync(inWorkDir("nothing.md"), "~~~sh\ntrue\n~~~\n");
+    const second = await start("runtimes.md", "--runbook", "nothing.md").ended;
+    expect(second).toMatchObject({ status: 1, err: expect.not.stringContaining("Built") as unknown });
   });
 
   it("plays in a terminal, survives Ctrl-C in the shell, and saves the pass and debrief before leave", async () => {
