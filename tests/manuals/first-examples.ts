@@ -20,8 +20,8 @@ export function normalizeOutput(guide: string, text: string): string {
   return realTimeGuides.has(guide) ? words.replaceAll(/\d[\d.,]*/g, "0") : words;
 }
 
-/** The playground guide has no command. The two rehearse guides start by opening a shell. */
-const guidesWithoutOutput = new Set(["playground", "rehearse-game-day", "rehearse-your-own"]);
+/** The playground guide has no command. These rehearse guides start by opening a shell. */
+const guidesWithoutOutput = new Set(["playground", "rehearse-game-day", "rehearse-your-own", "rehearse-your-system"]);
 
 /** The first example of every guide that shows a command's output. */
 export const firstExamples: readonly FirstExample[] = globSync(repoPath("docs/guides/*.md"))

@@ -17,6 +17,13 @@ it("shows the first example in the guide as it is", () => {
   expect(readFileSync(join(root, "docs/guides/rehearse-your-own.md"), "utf8")).toContain(wrongWindow);
 });
 
+it("shows the job queue and its unit in the guide to your own system as they are", () => {
+  const guide = readFileSync(join(root, "docs/guides/rehearse-your-system.md"), "utf8");
+  for (const name of ["job-queue.md", "job-queue/redis.service"]) {
+    expect(guide).toContain(readFileSync(findExample(name), "utf8").split("\n## Hints")[0]);
+  }
+});
+
 it("takes one of our names for our incident, even if a file has that name", () => {
   writeTempFile("redis-full", wrongWindow);
   const [command, ...args] = fieldbookCommand;
