@@ -74,7 +74,7 @@ it.each(["", "on=checkout"])("takes a name on the stock target %j", (target) => 
   expect(read(block(`${target} name=Search`)).name).toBe("Search");
 });
 
-it.each([
+it.each<readonly [string[], RegExp]>([
   [[block("on=ours"), block("request")], /^a\.md:1: on=ours needs a setup block/u],
   [[block("on=ours"), block("setup")], /^a\.md:1: on=ours needs a request block/u],
   [ours("", block("request")), /^a\.md:10: This is a second request block.*line 7/u],
