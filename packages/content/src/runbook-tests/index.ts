@@ -2,5 +2,5 @@
 export { EditionDir } from "../editions/edition-dir.ts";
 export { formatPassLine, getTestDueDate, setPass } from "./pass-record.ts";
 export type { PassRecord } from "./pass-record.ts";
-export { isSkippedStep, readRunbookTest } from "./runbook-test.ts";
+export { readRunbookTest } from "./runbook-test.ts";
 export type { RunbookTest, ValidTest } from "./runbook-test.ts";
