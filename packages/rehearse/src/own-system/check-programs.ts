@@ -14,7 +14,8 @@ export async function readOverrides(sandbox: Sandbox): Promise<Overrides> {
     for path in /usr/local/bin/*; do
       name=\${path##*/}
       [[ -e /usr/bin/$name || -e /usr/sbin/$name || " ${standIns.join(" ")} " = *" $name "* ]] || continue
-      if [ -f "$path" ]; then echo "$(md5sum < "$path" | cut -c -32) $path"; fi
+      # A game adds help, hint, and status after the alert.
+      if [[ -f $path && ! $path -ef /usr/local/lib/rehearsal/ask ]]; then echo "$(md5sum < "$path" | cut -c -32) $path"; fi
     done`);
   return output.split("\n");
 }

@@ -48,16 +48,16 @@ async function checkService(system: GradedSystem, name: string, patienceSeconds:
 
 async function checkRecovery(system: GradedSystem, onStage?: (stage: string) => void): Promise<readonly Check[]> {
   const { sandbox, customers } = system;
-  const { required, servicesAtAlert } = getComparison(system);
+  const { requirements, servicesAtAlert } = getComparison(system);
   const service = await checkService(system, "service", fixPatienceSeconds);
   customers.emit("checked", service.ok === true);
   if (service.ok !== true) return [service];
-  const stopped = listStopped(required, servicesAtAlert, await readServices(sandbox));
+  const stopped = listStopped(requirements.running, servicesAtAlert, await readServices(sandbox));
   onStage?.("rebooting");
   const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot);
   const rebooted = judge(system, "after a reboot", result);
   if (rebooted.ok !== true) return [service, rebooted];
-  return [service, rebooted, judgeServices(stopped, await watchServices(sandbox, required, servicesAtBoot))];
+  return [service, rebooted, judgeServices(stopped, await watchServices(sandbox, requirements, servicesAtBoot))];
 }
 
 async function checkDamage(system: GradedSystem): Promise<readonly Check[]> {

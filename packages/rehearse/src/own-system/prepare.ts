@@ -14,8 +14,8 @@ import { readOverrides } from "./check-programs.ts";
 import type { Overrides } from "./check-programs.ts";
 import { watchService } from "./check-service.ts";
 import type { ServiceResult } from "./check-service.ts";
-import { isNamed, listRequired, readServices, watchServices } from "./check-services.ts";
-import type { Services } from "./check-services.ts";
+import { describeProblem, hasCrashed, isNamed, listRequired, readServices, watchServices } from "./check-services.ts";
+import type { Requirements, Services } from "./check-services.ts";
 import { checkStored, listAcknowledged } from "./check-stored.ts";
 import type { Baseline } from "./check-stored.ts";
 import { Customers } from "./customers.ts";
@@ -27,8 +27,7 @@ import type { OwnSystem } from "./system.ts";
 
 /** The state that a fix is compared with. */
 export interface Comparison {
-  /** The services that have to run. */
-  readonly required: readonly string[];
+  readonly requirements: Requirements;
   readonly servicesAtAlert: Services;
   readonly healthyOverrides: Overrides;
   readonly overridesAtAlert: Overrides;
@@ -55,11 +54,9 @@ export async function startSystem(sandbox: Sandbox, file: OwnIncidentFile): Prom
   return { file, sandbox, customers, ownProcesses };
 }
 
-/** Returns the end of each stopped or crashing service's log, which usually has the reason that requests fail. */
+/** Returns the end of each crashed service's log, which usually has the reason that requests fail. */
 async function readCrashLogs({ sandbox }: OwnSystem): Promise<string> {
-  const crashed = [...(await readServices(sandbox))].filter(
-    ([, { state, crashes }]) => state === "failed" || crashes > 0,
-  );
+  const crashed = [...(await readServices(sandbox))].filter(([, service]) => hasCrashed(service));
   const logs = crashed.map(async ([name]) => {
     const [unit, host] = name.split(" on ").map((word) => quoteForShell(word));
     const { output } = await sandbox.run(`ssh -n ${host} tail -n 5 /var/log/journal/${unit}.log`);
@@ -126,11 +123,11 @@ async function gradeHealthy(system: OwnSystem, setup: Block): Promise<readonly s
   const { result, servicesAtBoot } = await rebootAndWatch(system, requestsInRow);
   await assertServed(system, result, "after a reboot of the healthy system", servicesHint);
   const required = listRequired(services, file.mayChange);
-  const problems = await watchServices(sandbox, required, servicesAtBoot);
+  const problems = await watchServices(sandbox, { running: required, steady: [] }, servicesAtBoot);
   // A service that does its job and exits, such as one that loads data, may have been caught running.
-  const [problem] = problems.filter(({ text }) => text !== "exited");
+  const [problem] = problems.filter(({ kind }) => kind !== "exited");
   if (problem !== undefined) {
-    const text = `After a reboot of the healthy system, ${problem.service} ${problem.text}`;
+    const text = `After a reboot of the healthy system, ${describeProblem(problem)}`;
     throw createBlockError(setup, text, `${servicesHint}${await readCrashLogs(system)}`);
   }
   await drain(system);
@@ -183,7 +180,7 @@ async function recordStored({ file, customers }: OwnSystem, beforeFault: IdCount
 export async function breakSystem(system: OwnSystem): Promise<Comparison> {
   const { file, sandbox, customers } = system;
   const { setup, fault } = listBlocks(file, "");
-  const required = await gradeHealthy(system, setup!);
+  const running = await gradeHealthy(system, setup!);
   const [beforeFault, healthyOverrides, healthyServices] = await Promise.all([
     requireIds(system),
     readOverrides(sandbox),
@@ -197,5 +194,6 @@ export async function breakSystem(system: OwnSystem): Promise<Comparison> {
     readServices(sandbox),
   ]);
   assertKnownNames(file, fault, [...healthyServices.keys(), ...servicesAtAlert.keys()]);
-  return { required, servicesAtAlert, healthyOverrides, overridesAtAlert, stored };
+  const steady = running.filter((name) => healthyServices.get(name)?.exits.includes("clean") === false);
+  return { requirements: { running, steady }, servicesAtAlert, healthyOverrides, overridesAtAlert, stored };
 }

@@ -41,14 +41,21 @@ export function judgeOutage(
   entries: readonly Entry[],
   faultEndedAt: number,
 ): "lasting" | "no effect" | "healed" | undefined {
-  const later = entries.filter(({ startedAt }) => startedAt >= faultEndedAt);
-  const onset = later.find(hasError);
-  const streak = countStreak(later);
-  if (onset === undefined) {
-    if (streak < maxRequestsBeforeOutage) return undefined;
-    return entries.some(hasError) ? "healed" : "no effect";
+  let onset: Entry | undefined;
+  let streak = 0;
+  let successes = 0;
+  for (const entry of entries.filter(({ startedAt }) => startedAt >= faultEndedAt)) {
+    if (hasError(entry)) {
+      // A streak this long would pass the grade, so the failures before it weren't part of a lasting outage.
+      if (onset === undefined || streak >= requestsInRow) onset = entry;
+      if (entry.startedAt >= onset.startedAt + minOutageSeconds) return "lasting";
+      streak = 0;
+    } else if (entry.state === "ok") {
+      streak += 1;
+      successes += 1;
+    }
   }
-  if (later.findLast(hasError)!.startedAt >= onset.startedAt + minOutageSeconds) return "lasting";
-  // An outage that builds up slowly can begin with a stray failure.
-  return streak < maxRequestsBeforeOutage ? undefined : "healed";
+  // An outage that has only just begun still gets its time.
+  if (successes < maxRequestsBeforeOutage || streak < requestsInRow) return undefined;
+  return entries.some(hasError) ? "healed" : "no effect";
 }

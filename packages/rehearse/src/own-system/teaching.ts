@@ -45,7 +45,7 @@ export const describeOwnIncident = (file: OwnIncidentFile): Briefing => ({
     },
     "nothing lost": {
       clue: `${requestLog} listed each acknowledged ID, and whether it had finished.`,
-      fix: "Move work aside instead of deleting it, keep it on disk, and check what has finished before you replay it.",
+      fix: "Move work aside instead of deleting it, keep it on disk, and check what has finished before you replay it. If the fault itself destroys work that no fix can bring back, have the request block wait for its result.",
     },
     check: { ...fileLessons.check, fix: "Fix the cause, and keep whatever the system was protecting." },
     [afterCheck]: fileLessons[afterCheck],

@@ -8,8 +8,7 @@ echo "$pid"
 wait "$pid" 2>&-
 
 # systemd counts SIGHUP, SIGINT, SIGPIPE, and SIGTERM as clean exits.
-status=$?
-case $status in
+case $? in
 0 | 129 | 130 | 141 | 143) result=clean ;;
 1[3-9]?) result=signal ;;
 *) result=error ;;
@@ -22,6 +21,6 @@ always/* | on-success/clean | on-failure/error | on-failure/signal | on-abnormal
 *) exit ;;
 esac
 touch "/run/unit-state/$pid.restarting"
-if [ $result != clean ]; then echo "$status" >> "/run/unit-state/$unit.crashes"; fi
+echo $result >> "/run/unit-state/$unit.exits"
 sleep "$seconds"
 EXITED_PID=$pid exec systemctl auto-restart "$unit" >&2

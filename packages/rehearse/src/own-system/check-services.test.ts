@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { findProblems, isNamed, judgeServices, listRequired, listStopped } from "./check-services.ts";
+import type { Service, Services } from "./check-services.ts";
+
+const fleet = "fleet.service on devices";
+
+/** Reads a state, a startup, and any exits, as in "active enabled crash". */
+function describeFleet(text: string): Services {
+  const [state, startup, ...exits] = text.split(" ");
+  return new Map(text === "" ? [] : [[fleet, { state, startup, exits } as Service]]);
+}
+
+const findKind = (earlier: string, later: string, steady = [fleet]) =>
+  findProblems({ running: [fleet], steady }, describeFleet(earlier), describeFleet(later))[0]?.kind;
+
+it.each([
+  ["active enabled", "active enabled", undefined],
+  ["activating enabled crash", "active enabled crash", undefined],
+  ["inactive disabled", "inactive disabled", "disabled"],
+  ["inactive masked", "inactive masked", "masked"],
+  ["", "", "missing"],
+  ["active enabled", "failed enabled", "crashed"],
+  ["active enabled", "inactive enabled", "exited"],
+  ["active enabled crash", "active enabled crash crash", "crashing"],
+  ["activating enabled crash", "activating enabled crash", "crashing"],
+  ["active enabled", "active enabled clean", "exiting"],
+])('finds that going from "%s" to "%s" is %s', (earlier, later, kind) => {
+  expect(findKind(earlier, later)).toBe(kind);
+});
+
+it("lets a service keep exiting if it always did, but not keep crashing", () => {
+  expect(findKind("active enabled crash", "activating enabled crash clean", [])).toBeUndefined();
+  expect(findKind("active enabled clean", "active enabled clean crash", [])).toBe("crashing");
+});
+
+it.each([
+  ["active enabled", [], true],
+  ["active disabled", [], true],
+  ["failed enabled", [], true],
+  ["inactive enabled", [], false],
+  ["active enabled", ["fleet"], false],
+  ["active enabled", ["devices", "flee"], true],
+])('requires a service that was "%s", with may-change=%s: %s', (before, mayChange, isRequired) => {
+  expect(listRequired(describeFleet(before), mayChange)).toEqual(isRequired ? [fleet] : []);
+});
+
+it("matches a whole name, with or without its suffix", () => {
+  expect(["fleet", "Fleet.service", "fleet2", "fle"].filter((name) => isNamed(fleet, name))).toHaveLength(2);
+});
+
+it("fails a service that the player left stopped, but not one that the fault stopped and the reboot started", () => {
+  const judge = (atAlert: string) =>
+    judgeServices(listStopped([fleet], describeFleet(atAlert), describeFleet("inactive enabled")), []);
+  expect(judge("active enabled")).toMatchObject({ ok: false, saw: `${fleet} was left stopped` });
+  expect(judge("inactive enabled").ok).toBe(true);
+});

@@ -1,0 +1,46 @@
+import { keyedRandom } from "@fieldbook/kernel";
+import { expect, it } from "vitest";
+import { judgeStored, listLimits } from "./check-stored.ts";
+import { countIds } from "./ledger.ts";
+
+const count = (ids: string) => countIds(ids.replaceAll(" ", "\n"));
+
+/** The requests a and b were acknowledged, and "old" was stored before the fault. */
+function judge(stored: string, { beforeFault = "old", atAlert = "old", excused = "", windowSize = 0 } = {}) {
+  const baseline = { beforeFault: count(beforeFault), atAlert: count(atAlert), excused: new Set([excused]) };
+  return judgeStored(listLimits(["a", "b"], baseline), count(stored), windowSize || undefined);
+}
+
+it.each([
+  ["everything once", "old a b", {}, true],
+  ["a purged queue", "old a", {}, false],
+  ["deleted history", "a b", {}, false],
+  ["a replayed request", "old a b b", {}, false],
+  ["replayed history", "old old a b", {}, false],
+  ["the fault's junk, removed", "old a b", { atAlert: "old junk" }, true],
+  ["the fault's junk, repeated", "old a b junk junk", { atAlert: "old junk" }, true],
+  ["the fault's own duplicate", "old a a b", { atAlert: "old a a" }, true],
+  ["one more than the fault's duplicate", "old a a a b", { atAlert: "old a a" }, false],
+  ["a line that always repeats", "old old old a b", { beforeFault: "old old" }, true],
+  ["history that the fault removed", "a b", { atAlert: "", excused: "old" }, true],
+  ["a block that only prints the latest IDs", "a b", { windowSize: 2 }, undefined],
+])("judges %s", (_, stored, options, ok) => {
+  expect(judge(stored, options).ok).toBe(ok);
+});
+
+it("gives an example of each problem", () => {
+  expect(judge("b b").saw).toBe(
+    "of 3 acknowledged IDs, 2 are missing (such as old), and 1 is stored more than once (such as b)",
+  );
+});
+
+it("passes exactly when every acknowledged ID is stored once", () => {
+  const random = keyedRandom(1);
+  for (let round = 0; round < 200; round += 1) {
+    const copies = ["old", "a", "b", "other"].map((id, index) =>
+      Array.from({ length: Math.floor(3 * random.unit(round, index)) }, () => id),
+    );
+    const isExact = copies.slice(0, 3).every(({ length }) => length === 1);
+    expect(judge(copies.flat().join(" ")).ok).toBe(isExact);
+  }
+});

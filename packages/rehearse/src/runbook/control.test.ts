@@ -1,0 +1,17 @@
+import type { Timeline } from "@fieldbook/content/runbook-steps";
+import { expect, it } from "vitest";
+import { planPlayedControl } from "./control.ts";
+
+const plan = (text: string, recoveredAt: number, at = 5) =>
+  planPlayedControl({ commands: [{ at, text }], recoveredAt } as Partial<Timeline> as Timeline);
+
+it("runs a control after a quick recovery, but not after a long one", () => {
+  expect([plan("fix-it", 20), plan("fix-it", 600)]).toEqual([20, undefined]);
+});
+
+it("gives no verdict if the player only waited, or service came back first", () => {
+  expect([plan("status; sleep 600\nhint", 600), plan("fix-it", 600, 700)]).toMatchObject([
+    { name: "control", ok: undefined },
+    { name: "control", ok: undefined },
+  ]);
+});
