@@ -7,7 +7,8 @@ job=$(redis LMOVE running builds RIGHT LEFT)
 while :; do
   job=$(redis BLMOVE builds running LEFT RIGHT 1)
   [ -n "$job" ] || continue
-  sleep 0.05 # The build itself.
+  # A webhook rebuilds everything, so it takes much longer than one customer's build.
+  if [[ $job = webhook* ]]; then sleep 1; fi
   job=$(redis LMOVE running done LEFT RIGHT)
   echo "built $job"
 done

@@ -70,12 +70,16 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     expect(problems).toEqual({ "after a reboot": "failed" });
   });
 
+  it("fails a restart that only hides a slow leak", async () => {
+    const request = "ssh one '[ ! -e /etc/leaky ] || echo >> /run/leaked; [ $(cat /run/leaked | wc -l) -le 60 ]'";
+    const file = buildFile({ setup: "true", request, fault: "ssh one touch /etc/leaky" }, "hosts=one");
+    expect((await fix(file, "cloud reboot one")).problems).toEqual({ "after a reboot": "failed" });
+  });
+
   it("excuses the records that the fault deleted, and says so", async () => {
     const run = await fix(buildQueue({ fault: "touch /srv/stuck; sed -i /old/d /srv/done" }), unstick);
-    expect(run).toMatchObject({
-      verdict: "passed",
-      unchecked: expect.stringContaining("the 1 stored ID that the fault removed"),
-    });
+    expect(run.verdict).toBe("passed");
+    expect(run.unchecked).toContain("the 1 stored ID that the fault removed");
   });
 
   it("fails wiping a store that the fault made unreadable", async () => {
@@ -112,7 +116,8 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     onTestFinished(() => game.stop());
     await game.type(command!);
     const { checks } = await game.grade();
-    expect(checks.at(-1)).toMatchObject({ name: "control", verdict: "unknown", saw: expect.stringContaining(saw!) });
+    expect(checks.at(-1)).toMatchObject({ name: "control", verdict: "unknown" });
+    expect(checks.at(-1)!.saw).toContain(saw);
   });
 
   it.for([

@@ -7,7 +7,7 @@ import { toComplication } from "../file-incident/teaching.ts";
 import type { Check, FileIncident } from "../incident.ts";
 import { judgePrograms, readOverrides } from "./check-programs.ts";
 import { judgeService, watchService } from "./check-service.ts";
-import type { ServiceResult } from "./check-service.ts";
+import type { Expectation, ServiceResult } from "./check-service.ts";
 import { judgeServices, listStopped, readServices, watchServices } from "./check-services.ts";
 import { checkStored, listAcknowledged, listLimits } from "./check-stored.ts";
 import { breakSystem, startSystem } from "./prepare.ts";
@@ -42,19 +42,25 @@ function judge(system: GradedSystem, name: string, result: ServiceResult): Check
   return judgeService(name, result, { outage: getServiceName(system.file), wasUnreadableAtAlert });
 }
 
-async function checkService(system: GradedSystem, name: string, patienceSeconds: number): Promise<Check> {
-  return judge(system, name, await watchService(system.customers, { inRow: requestsInRow, patienceSeconds }));
+async function checkService(system: GradedSystem, name: string, expectation: Expectation): Promise<Check> {
+  return judge(system, name, await watchService(system.customers, expectation));
+}
+
+/** The block may have restarted a host, or repeated a trigger that takes a while to show. */
+function checkAfterAuthor(system: GradedSystem): Promise<Check> {
+  const inRow = requestsInRow + getComparison(system).onsetRequests;
+  return checkService(system, afterCheck, { inRow, patienceSeconds: bootPatienceSeconds });
 }
 
 async function checkRecovery(system: GradedSystem, onStage?: (stage: string) => void): Promise<readonly Check[]> {
   const { sandbox, customers } = system;
-  const { requirements, servicesAtAlert } = getComparison(system);
-  const service = await checkService(system, "service", fixPatienceSeconds);
+  const { requirements, onsetRequests, servicesAtAlert } = getComparison(system);
+  const service = await checkService(system, "service", { inRow: requestsInRow, patienceSeconds: fixPatienceSeconds });
   customers.emit("checked", service.ok === true);
   if (service.ok !== true) return [service];
   const stopped = listStopped(requirements.running, servicesAtAlert, await readServices(sandbox));
   onStage?.("rebooting");
-  const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot);
+  const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot + onsetRequests);
   const rebooted = judge(system, "after a reboot", result);
   if (rebooted.ok !== true) return [service, rebooted];
   return [service, rebooted, judgeServices(stopped, await watchServices(sandbox, requirements, servicesAtBoot))];
@@ -94,9 +100,7 @@ export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSys
     checkRecovery,
     checkDamage,
     ...(check !== undefined && {
-      // The block may restart a host.
-      checkLast: (system) =>
-        runAuthorCheck(system.sandbox, check, () => checkService(system, afterCheck, bootPatienceSeconds)),
+      checkLast: (system) => runAuthorCheck(system.sandbox, check, () => checkAfterAuthor(system)),
     }),
     describeUnchecked: (system) =>
       describeUnchecked(file, {

@@ -21,13 +21,15 @@ import type { Baseline } from "./check-stored.ts";
 import { Customers } from "./customers.ts";
 import type { IdCounts } from "./ledger.ts";
 import { listProcesses } from "./reboot.ts";
-import { judgeOutage, requestsInRow } from "./streak.ts";
+import { countBeforeOnset, judgeOutage, requestsInRow } from "./streak.ts";
 import { drain, getStallSeconds, rebootAndWatch } from "./system.ts";
 import type { OwnSystem } from "./system.ts";
 
 /** The state that a fix is compared with. */
 export interface Comparison {
   readonly requirements: Requirements;
+  /** The number of requests that succeeded after the fault. A restart that fixes nothing can buy that many again. */
+  readonly onsetRequests: number;
   readonly servicesAtAlert: Services;
   readonly healthyOverrides: Overrides;
   readonly overridesAtAlert: Overrides;
@@ -125,7 +127,7 @@ async function gradeHealthy(system: OwnSystem, setup: Block): Promise<readonly s
   const required = listRequired(services, file.mayChange);
   const problems = await watchServices(sandbox, { running: required, steady: [] }, servicesAtBoot);
   // A service that does its job and exits, such as one that loads data, may have been caught running.
-  const [problem] = problems.filter(({ kind }) => kind !== "exited");
+  const problem = problems.find(({ kind }) => kind !== "exited");
   if (problem !== undefined) {
     const text = `After a reboot of the healthy system, ${describeProblem(problem)}`;
     throw createBlockError(setup, text, `${servicesHint}${await readCrashLogs(system)}`);
@@ -135,8 +137,8 @@ async function gradeHealthy(system: OwnSystem, setup: Block): Promise<readonly s
   return required.filter((name) => !problems.some(({ service }) => service === name));
 }
 
-/** Runs the fault, and confirms that doing nothing would fail. */
-async function causeOutage(system: OwnSystem, fault: Block): Promise<void> {
+/** Runs the fault, and confirms that doing nothing would fail. Returns the number of requests that it took to show. */
+async function causeOutage(system: OwnSystem, fault: Block): Promise<number> {
   const { sandbox, customers } = system;
   const { entries } = customers.ledger;
   const first = entries.length;
@@ -146,7 +148,7 @@ async function causeOutage(system: OwnSystem, fault: Block): Promise<void> {
   const output = await script;
   const endedAt = readClock();
   const outage = await customers.waitFor(() => judgeOutage(entries.slice(first), endedAt));
-  if (outage === "lasting") return;
+  if (outage === "lasting") return countBeforeOnset(entries, endedAt);
   if (outage === "healed") {
     const hint = "Make it last until someone fixes it, and fail at least one request in five.";
     throw createBlockError(fault, "The fault ended by itself", hint, output);
@@ -187,7 +189,7 @@ export async function breakSystem(system: OwnSystem): Promise<Comparison> {
     readServices(sandbox),
     customers.forgetFailures(),
   ]);
-  await causeOutage(system, fault);
+  const onsetRequests = await causeOutage(system, fault);
   const [stored, overridesAtAlert, servicesAtAlert] = await Promise.all([
     recordStored(system, beforeFault),
     readOverrides(sandbox),
@@ -195,5 +197,12 @@ export async function breakSystem(system: OwnSystem): Promise<Comparison> {
   ]);
   assertKnownNames(file, fault, [...healthyServices.keys(), ...servicesAtAlert.keys()]);
   const steady = running.filter((name) => healthyServices.get(name)?.exits.includes("clean") === false);
-  return { requirements: { running, steady }, servicesAtAlert, healthyOverrides, overridesAtAlert, stored };
+  return {
+    requirements: { running, steady },
+    onsetRequests,
+    servicesAtAlert,
+    healthyOverrides,
+    overridesAtAlert,
+    stored,
+  };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { buildEntries } from "./entries.fixture.ts";
-import { countStreak, isShrinking, judgeOutage } from "./streak.ts";
+import { countBeforeOnset, countStreak, isShrinking, judgeOutage } from "./streak.ts";
 
 const ok = (count: number): string => ".".repeat(count);
 
@@ -28,6 +28,10 @@ it.each([
   ["no failures", ok(100), "no effect"],
 ])("judges %s", (_, pattern, expected) => {
   expect(judgeOutage(buildEntries(pattern), 0)).toBe(expected);
+});
+
+it("counts the successes between the end of the fault's script and its first failure", () => {
+  expect(countBeforeOnset(buildEntries("x..." + "...x.x"), 1)).toBe(3);
 });
 
 it("doesn't count an outage that ended with the fault's own script", () => {

@@ -19,6 +19,10 @@ export function countStreak(entries: readonly Entry[]): number {
   return firstWaiting === -1 ? sinceFailure.length : firstWaiting;
 }
 
+/** Counts the requests that still succeeded after a fault, such as a leak, before its first failure. */
+export const countBeforeOnset = (entries: readonly Entry[], faultEndedAt: number): number =>
+  entries.filter(({ startedAt }) => startedAt >= faultEndedAt).findIndex(hasError);
+
 /** The size of the backlog at a time from `readClock`. */
 export interface BacklogSample {
   readonly at: number;

@@ -9,6 +9,10 @@ it("runs a control after a quick recovery, but not after a long one", () => {
   expect([plan("fix-it", 20), plan("fix-it", 600)]).toEqual([20, undefined]);
 });
 
+it("allows for a few lucky requests just before the fix", () => {
+  expect(plan("fix-it", 20, 21)).toBe(20);
+});
+
 it("gives no verdict if the player only waited, or service came back first", () => {
   expect([plan("status; sleep 600\nhint", 600), plan("fix-it", 600, 700)]).toMatchObject([
     { name: "control", ok: undefined },

@@ -32,13 +32,16 @@ export function judgeControl(checks: readonly GradedCheck[], seconds: number): C
 /** A player who takes longer than this doesn't have to wait as long again for a control. */
 const maxPlayedSeconds = 60;
 
+/** If only some requests were failing, the streak that ends an outage can start this long before its fix. */
+const luckySeconds = 10;
+
 /** Matches `help`, `hint`, and the other commands that can't have fixed anything. */
 const isIdle = ({ text }: TimelineCommand): boolean =>
   /^(?:clear|help|hint|status|true|sleep [\d.]+|[\s;])*$/u.test(text);
 
 /** Decides how to confirm a player's pass: with a control that waits this many seconds, with a check, or not at all. */
 export function planPlayedControl({ commands, recoveredAt }: Timeline): number | Check | undefined {
-  if (commands.every((command) => isIdle(command) || command.at > (recoveredAt ?? Infinity))) {
+  if (commands.every((command) => isIdle(command) || command.at > (recoveredAt ?? Infinity) + luckySeconds)) {
     const saw = "service came back before you ran any command, so the fault ends by itself";
     return { ...control, ok: undefined, saw };
   }
