@@ -17,7 +17,6 @@ import { readRichText } from "./rich-text.ts";
 import type { MarkdownFile, TextBlock } from "./rich-text.ts";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
 
-export type { BundledFile } from "./incident-dir.ts";
 export type { IncidentScript, ScriptKind } from "./incident-scripts.ts";
 export type { TextBlock, TextSpan } from "./rich-text.ts";
 

@@ -77,7 +77,7 @@ function readHosts(fence: FaultFence): readonly string[] {
 }
 
 /** Follows Debian's policy, except that apt reads a final hyphen as a request to remove the package. */
-export const isPackageName = (name: string): boolean => /^[a-z\d][a-z\d+.-]*[a-z\d+]$/u.test(name);
+const isPackageName = (name: string): boolean => /^[a-z\d][a-z\d+.-]*[a-z\d+]$/u.test(name);
 
 function readPackages(fence: FaultFence): readonly string[] {
   const packages = readList(fence, "packages", "redis-server,python3-redis");
@@ -99,7 +99,7 @@ function readWithin(fence: FaultFence): number {
 }
 
 /** Returns the directory that a value of `files=` names, or `undefined` if it isn't one next to the file. */
-export function parseFilesDir(value: string): string | undefined {
+function parseFilesDir(value: string): string | undefined {
   const name = /^(?:\.\/)?([^./\\][^/\\]*)\/?$/u.exec(value)?.[1];
   return name !== undefined && name === toPrintable(name) ? name : undefined;
 }
