@@ -80,7 +80,7 @@ it("keeps the lists and links in a file's scenario", () => {
 it("doesn't mention seeds or complications for an incident from a file", () => {
   expect(formatRun(buildRun(), false, 80, "ours.md")).toMatch(/^✕ ours\.md: finished without fixing it\n/u);
   expect(formatSummary([], [buildRun()], { isFromFile: true })).toMatch(
-    /^Failed: the runbook finished without fixing it\.\n/u,
+    /^Failed: the runbook finished without fixing it\.$/u,
   );
 });
 
