@@ -24,6 +24,15 @@ export function toPageFile(name: string): string {
   return /\.(?:md|markdown)$/i.test(path) ? path : `${path}.md`;
 }
 
+/** Finds the file that a name means. The extension is optional, but the case has to match, as it does in CI. */
+export function findPageFile(name: string, files: readonly string[]): string | undefined {
+  const wanted = posix.normalize(toPageFile(name.replaceAll("\\", "/"))).normalize();
+  return (
+    files.find((file) => file.normalize() === wanted) ??
+    files.find((file) => file.normalize().replace(/\.\w+$/u, ".md") === wanted)
+  );
+}
+
 /** The pages of the site that a build replaces: files by ID. Older builds didn't record the files. */
 export type PublishedIds = ReadonlyMap<string, string | undefined> & {
   /** Each page's origin, by ID. It distinguishes a page from a later one with the same file name. */

@@ -1,14 +1,15 @@
 /** Finds the incident that a runbook's `testedBy` names. */
 import { suggestNames } from "@fieldbook/input";
 import { toPrintable } from "@fieldbook/kernel/printable";
-import { join, posix } from "node:path";
+import { join } from "node:path";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
-import { loadIncidentFile } from "../extract/incident-file.ts";
+import { hasIncidentScript, loadIncidentFile } from "../extract/incident-file.ts";
 import type { IncidentFile } from "../extract/incident-file.ts";
 import { listStockRehearsals, readStoredResult } from "../extract/rehearsals.ts";
-import { toPageFile } from "../pages/page-ids.ts";
+import { findPageFile } from "../pages/page-ids.ts";
+import { isUnpublished } from "../pages/unpublished.ts";
 
 export interface TestIncident {
   /** A stock incident's name, or a page's path in `pages/` without its extension. */
@@ -20,14 +21,16 @@ export interface TestIncident {
 
 const toName = (file: string): string => file.replace(/^pages\//, "").replace(/\.\w+$/, "");
 
-/** Like `fieldbook rehearse`, this prefers a stock incident. The page's path has to match exactly, as it does in CI. */
-function findPage(name: string, dir: EditionDir): string | undefined {
-  const wanted = toName(posix.normalize(toPageFile(name.replaceAll("\\", "/")))).normalize();
-  return dir.listPages().pages.find((file) => toName(file).normalize() === wanted);
+/** Whether a name is a stock incident's, or that of a page with a `fault` block. */
+export function namesIncident(name: string, dir: EditionDir, bookDir: string): boolean {
+  if (listStockRehearsals(bookDir).includes(name)) return true;
+  const file = findPageFile(name, dir.listPages().pages);
+  return file !== undefined && hasIncidentScript(dir.scan(file));
 }
 
 /**
- * Only looks in the runbook's own edition, so that a test never runs a file from somewhere else.
+ * Like `fieldbook rehearse`, this prefers a stock incident. It only looks in the runbook's own edition, so that a test
+ * never runs a file from somewhere else.
  *
  * @throws ContentError at `location`, if there's no such incident, or if it can't be played
  */
@@ -43,9 +46,12 @@ export function findTestIncident(
   }
   const stockNames = listStockRehearsals(bookDir);
   if (stockNames.includes(name)) return { name, variations: readStoredResult(bookDir, name)!.card.variations };
-  const file = findPage(name, dir);
+  const { pages } = dir.listPages();
+  const file = findPageFile(name, pages);
   if (file === undefined) {
-    const suggestion = suggestNames(name, [...stockNames, ...dir.listPages().pages.map(toName)]);
+    // A team server can post this warning in a thread, so it mustn't name a draft.
+    const published = pages.filter((page) => !isUnpublished(dir, page));
+    const suggestion = suggestNames(name, [...stockNames, ...published.map(toName)]);
     const hint = `Use a stock incident's name, or a page's path in pages/. ${suggestion}`;
     throw new ContentError(location, `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint);
   }

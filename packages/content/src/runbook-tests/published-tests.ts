@@ -9,9 +9,14 @@ import { getTestDueDate } from "./pass-record.ts";
 import type { RunbookTest } from "./runbook-test.ts";
 
 /** @param isPatched Whether the page has other text than its file, which is all that a test runs. */
-function toStatus(test: RunbookTest, isPatched: boolean): TestStatus {
+function toStatus(test: RunbookTest, isPatched: boolean, notices: string[]): TestStatus {
   if (test.state !== "passed") return { state: test.state };
-  if (isPatched) return { state: "changed" };
+  if (isPatched) {
+    notices.push(
+      `${test.file} passed, but its page can't say so, because \`blocks\` or \`answers/\` changes that page. Move the changes into the file, and test it again.`,
+    );
+    return { state: "changed" };
+  }
   const pass = { ...test.pass!, with: test.pass!.with && toSingleLine(test.pass!.with) };
   const due = getTestDueDate(pass);
   return { state: "passed", pass, steps: test.steps, variations: test.incident.variations, due };
@@ -31,17 +36,19 @@ function isAnswerPatched({ chapter: { overrides = [] }, body }: AnswerPage, own:
  * same, so the status has to be part of the chapter.
  *
  * @param tests By the file's path for messages, which starts with its edition's name.
+ * @param notices The edition's list, which the function adds to.
  */
 export function createTestMatcher(
   tests: ReadonlyMap<string, RunbookTest>,
   chapters: readonly Chapter[],
+  notices: string[],
 ): (page: Chapter) => Chapter {
   if (tests.size === 0) return (page) => page;
   const answers = Map.groupBy(listAnswerPages({ parts: [{ chapters }] }), ({ chapter }) => chapter.id);
   const findPageTest = ({ id, title, path, overrides = [] }: Chapter): readonly PageTest[] => {
     const test = tests.get(path);
     const isPatched = overrides.some(({ target }) => target === "block");
-    return test === undefined ? [] : [{ id, title, status: toStatus(test, isPatched) }];
+    return test === undefined ? [] : [{ id, title, status: toStatus(test, isPatched, notices) }];
   };
   const findAnswerTest = (page: AnswerPage): readonly PageTest[] => {
     const { id, heading, body } = page;
@@ -49,7 +56,7 @@ export function createTestMatcher(
     const test = own && tests.get(own.location.path);
     if (test === undefined) return [];
     const blockIds = [heading, ...body].map((block) => block.id);
-    return [{ id, title: heading.text, blockIds, status: toStatus(test, isAnswerPatched(page, own!)) }];
+    return [{ id, title: heading.text, blockIds, status: toStatus(test, isAnswerPatched(page, own!), notices) }];
   };
   return (page) => {
     const found = [...findPageTest(page), ...(answers.get(page.id) ?? []).flatMap(findAnswerTest)];

@@ -176,6 +176,32 @@ it.each([
   expect(test!.problems[0]!.message).toMatch(message);
 });
 
+it.each([
+  ["<!-- License: MIT -->\n---\ntestedBy: redis-full\n---\n", 3],
+  ['+++\ntestedBy = "postmortems/locked"\n+++\n', 2],
+  ["---\ntested_by: Ada\nextra:\n  testedBy: postmortems/locked # ours\n---\n", 4],
+])("reports the unread key in %j", (text, line) => {
+  expect(read(text)).toMatchObject({ state: "invalid", problems: [{ line }] });
+});
+
+it.each(["tested_by: Ada Lovelace", "Tested by: notes", "qa:\n  testedBy: ada"])(
+  "leaves %j to another tool",
+  (line) => {
+    write("pages/notes.md", "# Notes\n");
+    expect(read(`---\n${line}\n---\n`)).toBeUndefined();
+  },
+);
+
+it("prefers the file that has the exact name", () => {
+  write("pages/postmortems/locked.markdown", "# Not an incident\n");
+  expect(read(runbook)).toMatchObject({ incident: { file: { path: "pages/postmortems/locked.md" } } });
+});
+
+it("doesn't suggest a draft's name", () => {
+  write("pages/postmortems/locked.md", `---\ndraft: true\n---\n${incident}`);
+  expect(read(runbook.replace("locked", "lock"))!.problems[0]!.message).not.toContain("locked");
+});
+
 it("ignores a page that only mentions the key", () => {
   expect(read("---\npassed: true\n---\n\ntestedBy: redis-full\n")).toBeUndefined();
 });
@@ -209,4 +235,5 @@ it("doesn't show a base's pass for steps that another edition changed", () => {
   const { id } = findChapter(assemble(), "operate/unlock")!.blocks.find(({ kind }) => kind === "code")!;
   write("edition.yaml", `${childHead}blocks:\n  - hide: operate/unlock#${id}\n    why: Not here.\n`, child);
   expect(listStatuses(child)["operate/unlock"]?.state).toBe("changed");
+  expect(assemble(child).notices).toContainEqual(expect.stringContaining("pages/operate/unlock.md passed, but"));
 });

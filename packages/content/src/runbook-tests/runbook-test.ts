@@ -6,7 +6,7 @@ import { isQueryBlock } from "../extract/runbook-steps.ts";
 import type { RunbookStep } from "../extract/runbook-steps.ts";
 import { splitPage } from "../pages/page-front-matter.ts";
 import { PageSource } from "../pages/page-source.ts";
-import { findTestIncident } from "./find-incident.ts";
+import { findTestIncident, namesIncident } from "./find-incident.ts";
 import type { TestIncident } from "./find-incident.ts";
 import { parsePass } from "./pass-record.ts";
 import type { PassRecord } from "./pass-record.ts";
@@ -45,14 +45,19 @@ function countSteps(blocks: readonly RunbookStep[], { file }: TestIncident): num
   return ownBlocks.filter((block) => block.kind === "step" || block.kind === "other" || isSkippedStep(block)).length;
 }
 
-/** Also matches the key when it's misspelled, nested, or in TOML, since ignoring it would leave a runbook untested. */
-const keyPattern = /^[\s{"']*tested[-_ ]?by["']?\s*[:=]/i;
+/** Anything that looks like front matter, even if it's TOML or comes after a license comment. */
+const frontMatterPattern = /^(?:\s|<!--(?:(?!-->)[^])*-->)*(---|\+\+\+)[ \t]*[\r\n][^]*?[\r\n]\1/;
 
-/** Returns the line that sets `testedBy` in anything that looks like front matter. */
-function findKeyLine(text: string): number | undefined {
-  const [block = ""] = /^\s*(---|\+\+\+)[ \t]*[\r\n][^]*?[\r\n]\1/.exec(text) ?? [];
-  const index = block.split(/\r\n?|\n/).findIndex((line) => keyPattern.test(line));
-  return index < 0 ? undefined : index + 1;
+/** Also matches the key when it's misspelled, nested, or in TOML. */
+const keyPattern = /^[\s{"']*tested[-_ ]?by["']?\s*[:=]\s*["']?([^"'#,}]*)/i;
+
+/** Lists the lines that may be meant to set `testedBy`. */
+function listKeyLines(text: string): readonly { readonly line: number; readonly value: string }[] {
+  const [block = ""] = frontMatterPattern.exec(text) ?? [];
+  return block.split(/\r\n?|\n/).flatMap((content, index) => {
+    const value = keyPattern.exec(content)?.[1];
+    return value === undefined ? [] : [{ line: index + 1, value: value.trim() }];
+  });
 }
 
 function readPass(value: unknown, { digest, steps, incident }: Pick<ValidTest, "digest" | "steps" | "incident">) {
@@ -68,14 +73,18 @@ export function readRunbookTest(dir: EditionDir, file: string, text: string, boo
   if (!/tested[-_ ]?by/i.test(text)) return undefined;
   const path = dir.resolvePath(file);
   const { test } = splitPage(text, new PageSource(file, path, []));
-  const line = findKeyLine(text);
-  if (test === undefined && line === undefined) return undefined;
-  const location = { path, line: line ?? 1 };
+  const keyLines = listKeyLines(text);
   const toInvalid = (problem: ContentError): InvalidTest => ({ file, state: "invalid", problems: [problem] });
   if (test === undefined) {
+    // Ignoring a mistake would leave a runbook untested, but "tested_by: Ada" is another tool's key.
+    const { line } = keyLines.find(({ value }) => namesIncident(value, dir, bookDir)) ?? {};
+    if (line === undefined) return undefined;
     const hint = 'Write "testedBy: INCIDENT", without indenting it, in front matter that starts with --- on line 1.';
-    return toInvalid(new ContentError(location, "This isn't read as testedBy, so the runbook isn't tested.", hint));
+    return toInvalid(
+      new ContentError({ path, line }, "This isn't read as testedBy, so the runbook isn't tested.", hint),
+    );
   }
+  const location = { path, line: keyLines[0]?.line ?? 1 };
   let incident: TestIncident;
   try {
     incident = findTestIncident(test.testedBy, location, dir, bookDir);

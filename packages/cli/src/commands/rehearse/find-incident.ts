@@ -1,6 +1,5 @@
 // Decides which incident a command line names.
-import { toPageFile } from "@fieldbook/content/edition-incidents";
-import type { IncidentPage } from "@fieldbook/content/edition-incidents";
+import { findPageFile } from "@fieldbook/content/edition-incidents";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { suggestNames } from "@fieldbook/input";
 import { sourceDir } from "@fieldbook/installation";
@@ -13,20 +12,13 @@ import { UserError } from "../../terminal.ts";
 import { findIncidentPages, locatePage } from "./edition-incidents.ts";
 import { createPlayableIncident, readIncidentFile, toIncidentName } from "./read-incident.ts";
 
-/** As in `testedBy`, the extension is optional, even if it's `.markdown`. */
-function findPage(name: string, pages: readonly IncidentPage[]): IncidentPage | undefined {
-  const wanted = toPageFile(name).normalize();
-  return (
-    pages.find(({ file }) => file.normalize() === wanted) ??
-    pages.find(({ file }) => file.normalize().replace(/\.\w+$/u, ".md") === wanted)
-  );
-}
-
 function findFile(argument: string, environment: Environment): IncidentFile {
   // An incident's `files=` directory often has the same name as its page.
   if (existsSync(argument) && !statSync(argument).isDirectory()) return readIncidentFile(argument);
   const { pages, warning } = findIncidentPages(environment);
-  const page = findPage(argument, pages);
+  const files = pages.map(({ file }) => file);
+  const pageFile = findPageFile(argument, files);
+  const page = pages.find(({ file }) => file === pageFile);
   if (page !== undefined) return readIncidentFile(locatePage(page));
   const isInEdition = pages.length > 0 || warning !== undefined;
   const isPath = argument.includes(".") || (argument.includes("/") && !isInEdition) || existsSync(argument);
@@ -35,7 +27,7 @@ function findFile(argument: string, environment: Environment): IncidentFile {
   // The examples' paths depend on how Fieldbook was installed.
   const example = join(sourceDir, "docs", "examples", "incidents", `${argument}.md`);
   if (existsSync(example)) return readIncidentFile(example, argument);
-  const names = [...pages.map(({ file }) => toIncidentName(file)), ...incidents.map(({ name }) => name)];
+  const names = [...files.map(toIncidentName), ...incidents.map(({ name }) => name)];
   throw new UserError(`Unknown incident "${argument}". ${warning ?? suggestNames(argument, names)}`);
 }
 
