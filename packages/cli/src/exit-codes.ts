@@ -82,6 +82,11 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
   "drill check": { ...defaultCodes, 0: "every drill is fair", 1: "a drill isn't fair" },
   "edition check": { ...defaultCodes, 0: "the edition can be built", 1: "there's a warning, with --strict" },
   "edition status": { ...defaultCodes, 0: "every override is current", 1: "an override's original text has changed" },
+  "edition test": {
+    0: "every runbook passed",
+    1: "a runbook failed",
+    2: "no verdict, nothing to test, invalid input, or an internal error",
+  },
   "edition verify": { ...defaultCodes, 0: "the results were stored, even if a claim doesn't hold in this edition" },
   "data audit": { ...defaultCodes, 0: "the audit log is intact", 1: "an entry was changed or removed" },
 };

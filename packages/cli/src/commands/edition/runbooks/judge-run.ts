@@ -7,7 +7,6 @@ import type { RunResult } from "./run-runbook.ts";
 
 export interface Judgment {
   readonly verdict: ToolVerdict;
-  /** One or two sentences. */
   readonly message: string;
   /** Set if it passed. */
   readonly pass?: PassRecord;
@@ -19,16 +18,13 @@ const stepSchema = v.object({
   excused: v.optional(v.string()),
 });
 
-const problemsSchema = v.array(v.object({ line: v.number(), reason: v.string() }));
-
 /** An incident's scripts ran in the container that a result comes from, so its shape is checked. */
 const reportSchema = v.object({
   verdict: v.picklist(["passed", "failed", "unknown"]),
   runs: v.array(
     v.object({ verdict: v.string(), outcome: v.string(), versions: v.array(v.string()), steps: v.array(stepSchema) }),
   ),
-  failedSteps: problemsSchema,
-  untested: problemsSchema,
+  reason: v.optional(v.string(), ""),
 });
 
 type Report = v.InferOutput<typeof reportSchema>;
@@ -40,14 +36,10 @@ function countStepsRun({ runs }: Report): number {
   return new Set(ran.map(({ line }) => line)).size;
 }
 
-function describeProblems({ verdict, runs, failedSteps, untested }: Report): string {
+function describeProblems({ verdict, runs, reason }: Report): string {
   const count = runs.filter((run) => run.verdict === verdict).length;
   const scope = runs.length > 1 && count > 0 ? ` in ${count} of ${runs.length} variations` : "";
-  return [
-    `${verdict === "failed" ? "Failed" : "No verdict"}${scope}.`,
-    ...failedSteps.map(({ line, reason }) => `The step on line ${line} failed, because ${reason}.`),
-    ...untested.map(({ line, reason }) => `The step on line ${line} is untested, because ${reason}.`),
-  ].join(" ");
+  return `${verdict === "failed" ? "Failed" : "No verdict"}${scope}. ${reason}`.trim();
 }
 
 /** @param today YYYY-MM-DD */

@@ -1,6 +1,6 @@
 /** Runs one of an edition's runbooks as `fieldbook rehearse --runbook` would, natively or in a container. */
 import type { ValidTest } from "@fieldbook/content/runbook-tests";
-import { assertCanRun, loadIncident, UnsupportedMachineError } from "@fieldbook/rehearse";
+import { assertCanRun, findSyntaxErrors, loadIncident, UnsupportedMachineError } from "@fieldbook/rehearse";
 import type { Environment } from "../../../command-line.ts";
 import { describeError, isUserError } from "../../../terminal.ts";
 import type { Terminal } from "../../../terminal.ts";
@@ -36,6 +36,8 @@ export async function runRunbook(
   terminal: Terminal,
   environment: Environment,
 ): Promise<RunResult> {
+  const [syntaxError] = incident.file === undefined ? [] : findSyntaxErrors(incident.file);
+  if (syntaxError !== undefined) return { error: syntaxError.message };
   const source = incident.file ?? incident.name;
   const seeds = [...loadIncident(source).complications.keys()];
   const task = { incident: source, seeds, options: { hasTraffic: false }, runbook: { name: file, markdown } };

@@ -22,10 +22,15 @@ it.skipIf(!canRun)(
     expect([first.code, first.out]).toEqual([0, expect.stringContaining("Passed. 1 of 3 steps run.")]);
     const recorded = readFileSync(file, "utf8");
     expect(recorded).toMatch(/^passed: \{ on: [\d-]+, ran: 1, restored: 1, with: "?PostgreSQL/mu);
+    writeTempFile("pages/job.md", recorded.replace("sh may-fail", "sh"));
+    const { out } = await runFieldbook("edition", "test", dir, "--json");
+    expect(JSON.parse(out)).toMatchObject({
+      runbooks: [{ verdict: "unknown", message: expect.stringContaining("no-such-program") as string }],
+    });
     const breakFault = (text: string): string => text.replace(/(sh fault(?! setup| check).*\n)/u, "$1false\n");
     writeTempFile("pages/job.md", breakFault(recorded));
     expect((await runFieldbook("edition", "test", dir, "--record")).code).toBe(2);
     expect(readFileSync(file, "utf8")).toBe(breakFault(runbook));
   },
-  400_000,
+  600_000,
 );

@@ -26,13 +26,13 @@ function createEdition(files: Readonly<Record<string, string | Buffer>> = {}) {
 
 const ran = (line: number) => ({ line, output: "" });
 const restored = { verdict: "passed", outcome: "restored", versions: ["Redis 7.0"], steps: [ran(7), ran(11)] };
-const toResult = (verdict: string, runs: readonly object[], failedSteps: readonly object[] = []) => ({
+const toResult = (verdict: string, runs: readonly object[], reason?: string) => ({
   code: 0,
-  json: { verdict, runs, failedSteps, untested: [] },
+  json: { verdict, runs, reason },
 });
 const passed = toResult("passed", [restored, { ...restored, outcome: "stopped", steps: [ran(7)] }]);
 const failed = toResult("failed", [restored, { ...restored, verdict: "failed", outcome: "unfixed" }]);
-const failedStep = toResult("unknown", [restored], [{ line: 7, reason: "`look` exited with 1" }]);
+const failedStep = toResult("unknown", [restored], "The step on line 7 failed.");
 
 /** Runs the command with a stand-in for Podman, which returns the same result for every runbook. */
 async function runTest(result: unknown, args: readonly string[], behavior: Behavior = {}) {
@@ -79,7 +79,7 @@ it("keeps an edit made during the run, and records the pass for the steps that r
 
 it.each([
   ["a failure", failed, 1, "Failed in 1 of 2 variations."],
-  ["a failed step", failedStep, 2, "The step on line 7 failed, because `look` exited with 1."],
+  ["a failed step", failedStep, 2, "No verdict. The step on line 7 failed."],
   ["an error in the incident", { code: 2, error: "The setup failed." }, 2, "The setup failed."],
   ["a result that isn't a report", { code: 0, json: { verdict: "passed" } }, 2, "isn't valid"],
   ["a container that died", "", 2, "ended without a result"],
@@ -160,6 +160,26 @@ it("has no verdict if one runbook can't be tested, and still runs the others", a
       },
     ],
   });
+});
+
+it("doesn't start an incident that `rehearse` would reject", async () => {
+  const { dir } = createEdition({
+    "pages/ops/memory.md": runbook.replace("redis-full", "broken"),
+    "pages/broken.md": "## Alert\n\nIt's down.\n\n~~~sh fault\nif true; then\n~~~\n",
+  });
+  const { code, out, listCalls } = await runTest(passed, [dir]);
+  expect([code, out, listCalls()]).toEqual([
+    2,
+    expect.stringContaining("broken.md:6: The fault block has a syntax"),
+    [],
+  ]);
+});
+
+it("leaves another tool's keys alone", async () => {
+  const imported = "---\ntested_by: Ada\npassed: true\n---\n";
+  const { dir, read } = createEdition({ "pages/imported.md": imported });
+  expect((await runTest(passed, [dir, "--record"])).code).toBe(0);
+  expect(read("pages/imported.md")).toBe(imported);
 });
 
 it("has no verdict if a pass can't be recorded", async () => {
