@@ -31,7 +31,7 @@ it.each([
 });
 
 it("counts the successes between the end of the fault's script and its first failure", () => {
-  expect(countBeforeOnset(buildEntries("x..." + "...x.x"), 1)).toBe(3);
+  expect(countBeforeOnset(buildEntries("x......x.x"), 1)).toBe(3);
 });
 
 it("doesn't count an outage that ended with the fault's own script", () => {
