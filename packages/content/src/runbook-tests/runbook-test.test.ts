@@ -2,11 +2,21 @@ import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, it } from "vitest";
 import { EditionDir } from "../editions/edition-dir.ts";
-import { assemble, findChapter, head, paths, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
+import {
+  assemble,
+  editBase,
+  findChapter,
+  head,
+  paths,
+  useEdition,
+  write,
+  writeEdition,
+} from "../editions/edition.fixture.ts";
 import type { TestStatus } from "./page-test.ts";
 import { setPass } from "./pass-record.ts";
 import { readRunbookTest } from "./runbook-test.ts";
 import type { RunbookTest, ValidTest } from "./runbook-test.ts";
+import { computeTestDigest } from "./test-digest.ts";
 
 useEdition();
 
@@ -141,6 +151,14 @@ it("drops a pass against another stock incident", () => {
   expect(read(recorded.replace("redis-full", "disk-full"))?.state).toBe("changed");
 });
 
+it("drops a pass against a stock incident after an upgrade", () => {
+  expect(computeTestDigest([], "redis-full", "1.0.0")).not.toBe(computeTestDigest([], "redis-full", "1.0.1"));
+});
+
+it("keeps the passes that an earlier release recorded against a team's incident", () => {
+  expect(read(runbook)).toMatchObject({ digest: "e32885cfffbf0aa6" });
+});
+
 it("keeps a pass when text is reworded, files are saved another way, or the incident moves", () => {
   const recorded = record(runbook).replace("Find the lock first.", "Stay calm.\n\n## Start here");
   const reworded = incident.replace("Checkout hangs.", "It's slow.\n\nVery slow.").replace("Locked", "Stuck");
@@ -236,4 +254,21 @@ it("doesn't show a base's pass for steps that another edition changed", () => {
   write("edition.yaml", `${childHead}blocks:\n  - hide: operate/unlock#${id}\n    why: Not here.\n`, child);
   expect(listStatuses(child)["operate/unlock"]?.state).toBe("changed");
   expect(assemble(child).notices).toContainEqual(expect.stringContaining("pages/operate/unlock.md passed, but"));
+});
+
+it.each([
+  ["hides a step", "hide: BLOCK"],
+  ["adds a step", "after: BLOCK\n    text: |\n      ~~~sh\n      reboot\n      ~~~"],
+])("doesn't show the pass of a base's answer if another edition %s", (_, entry) => {
+  editBase("operate/series.md", "## Limits", '## In production\n\n::answer{id="unlock"}\n\n## Limits');
+  write("answers/unlock.md", "---\ntitle: Unlock?\ntopic: databases\n---\n\nWait.\n", paths.book);
+  write("answers/unlock.md", record(runbook.replace("# Unlock\n", "")));
+  const child = join(paths.tmp, "child");
+  const childHead = head.replace("fieldbook", "ours").replace("Our", "Their");
+  write("edition.yaml", childHead, child);
+  expect(listStatuses(child)["answers/unlock"]?.state).toBe("passed");
+  const { id } = findChapter(assemble(), "operate/series")!.blocks.find(({ text }) => text === "$ find-lock")!;
+  const blocks = `blocks:\n  - ${entry.replace("BLOCK", `operate/series#${id}`)}\n    why: Not here.\n`;
+  write("edition.yaml", childHead + blocks, child);
+  expect(listStatuses(child)["answers/unlock"]?.state).toBe("changed");
 });

@@ -41,9 +41,13 @@ const normalize = (value: object): unknown =>
  *
  * @param incident A team's file, or the name of a stock incident, which can change with any release.
  */
-export const computeTestDigest = (blocks: readonly RunbookStep[], incident: IncidentFile | string): string =>
+export const computeTestDigest = (
+  blocks: readonly RunbookStep[],
+  incident: IncidentFile | string,
+  release = version,
+): string =>
   createHash("sha256")
     .update(JSON.stringify(blocks.map(describeBlock)))
-    .update(JSON.stringify(typeof incident === "string" ? [incident, version] : normalize(incident)))
+    .update(JSON.stringify(typeof incident === "string" ? [incident, release] : normalize(incident)))
     .digest("hex")
     .slice(0, 16);

@@ -64,7 +64,8 @@ describeEachStore(({ open }) => {
   });
 
   it("reminds the owner of a first review, counting from publication, and tells nobody else", async () => {
-    const store = await open(() => Date.parse("2026-06-01"));
+    let today = "2026-06-01";
+    const store = await open(() => Date.parse(today));
     await addTeam(store);
     const pages = Object.entries({
       "pages/ben": { owner: "Ben", published: "2026-01-01" },
@@ -90,6 +91,8 @@ describeEachStore(({ open }) => {
     expect(await countNews(store)).toEqual([0, 1, 0, 0]);
     await submitReview(store, ben, warning, "Ben");
     expect(await listOverdue()).toEqual([]);
+    today = "2026-07-05";
+    expect(await listOverdue()).toContain("pages/ben");
   });
 
   it("looks up the page's owner in the API", async () => {
