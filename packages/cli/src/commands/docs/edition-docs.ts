@@ -9,7 +9,8 @@ import type { Copy } from "./saved-copy.ts";
 
 /** The files that an edition's text comes from. A page can use a service graph from any directory. */
 const inputPath = /^(?:answers|base|drills|evidence|pages)(?:\/|$)|\.ya?ml$/;
-const skippedPath = /^dist$|(?:^|\/)(?:\.git|node_modules)$/;
+/** Packages in `pages/` can be part of an incident, and changing them ends a runbook's pass. */
+const skippedPath = /^dist$|(?:^|\/)\.git$|^(?!pages\/)(?:.*\/)?node_modules$/;
 
 /** Lists each input's path, size, and ctime. Unlike mtime, ctime can't be preserved by a copy. */
 function listFileStamps(editionDir: string, subdir = ""): readonly string[] {

@@ -127,6 +127,7 @@ it("renders an edition again only after it or its base changes", async () => {
     [() => rmSync(join(edition, "pages/a/b.md")), true],
     [() => writeTempFile("team/graphs/checkout.yaml", "A"), true],
     [() => writeTempFile("team/server.log", "A"), false],
+    [() => writeTempFile("team/pages/queue/node_modules/a.js", "A"), true],
     [() => writeTempFile("company/answers/a.md", "A"), true],
   ] as const) {
     const saved = await readEditionDocs(edition, undefined, render);

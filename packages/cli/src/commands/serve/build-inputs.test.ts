@@ -21,6 +21,7 @@ it("changes with each input of a build, and not with other files", () => {
   const changes = {
     "an edit that keeps the size and mtime": () => writeBackdatedPage("two"),
     "an image in a hidden directory": () => writeTempFile("ours/.gitbook/a.png", ""),
+    "a package in an incident's files": () => writeTempFile("ours/pages/queue/node_modules/a.js", ""),
     "a page in the base": () => writeTempFile("group/pages/b.md", ""),
     "a renamed directory": () => renameSync(join(dir, "group/pages"), join(dir, "group/old")),
     "staging a page": () => git("add", "."),

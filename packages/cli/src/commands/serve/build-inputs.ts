@@ -19,14 +19,14 @@ const gitQueries = [
 
 /**
  * Lists each file's path, size, and ctime, which a copy can't preserve. Every directory counts, because a page can use
- * an image from any of them.
+ * an image from any of them. So do packages in `pages/`, which can be part of the incident that tests a runbook.
  */
-function listFileStamps(dir: string): readonly string[] {
+function listFileStamps(dir: string, pagesDir = join(dir, "pages", "/")): readonly string[] {
   return readdirSync(dir).flatMap((name) => {
-    if (name === ".git" || name === "node_modules") return [];
+    if (name === ".git" || (name === "node_modules" && !dir.startsWith(pagesDir))) return [];
     const path = join(dir, name);
     const stats = lstatSync(path);
-    if (stats.isDirectory()) return listFileStamps(path);
+    if (stats.isDirectory()) return listFileStamps(path, pagesDir);
     return isOwnOutput(stats) ? [] : `${path} ${stats.size} ${stats.ctimeMs}`;
   });
 }

@@ -40,7 +40,7 @@ function isIgnored(root: string, path: string, isDir: boolean): boolean {
     return [temporaryName, ignoredName, generatedName].some((pattern) => pattern.test(name));
   // An edition's pages can be in a directory of any name, and GitBook keeps their images in a hidden one.
   // A file of any name can be part of an incident, and changing it ends a runbook's pass.
-  return isDir ? name === ".git" || name === "node_modules" : temporaryName.test(name);
+  return isDir ? name === ".git" : temporaryName.test(name);
 }
 
 /**
