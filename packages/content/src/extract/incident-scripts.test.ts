@@ -88,6 +88,7 @@ it.each<readonly [string[], RegExp]>([
   [ours("name='The queue'"), /no option "queue".*double quotes/u],
   [ours('name=""'), /name takes 1 to 40 characters/u],
   [ours(`name=${"a".repeat(41)}`), /name takes 1 to 40 characters/u],
+  [ours("packages=jq packages=bc"), /^a\.md:1: This block has packages= twice/u],
   [ours("hosts"), /hosts has no names/u],
   [ours("hosts=localhost"), /"localhost" is reserved/u],
   [ours("hosts=a,b,c,d,e,f,g,h,i"), /9 hosts, and the limit is 8/u],

@@ -2,7 +2,7 @@
 import type { Code, Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { ContentError } from "../content-error.ts";
-import { parseFenceAttributes } from "../parse/fence-attributes.ts";
+import { listFenceAttributes } from "../parse/fence-attributes.ts";
 import {
   commonOptionNames,
   ownOptionNames,
@@ -62,10 +62,18 @@ interface Block extends IncidentScript {
   readonly options: ReadonlyMap<string, string | undefined>;
 }
 
-function readBlock(node: Code): Block {
+function readBlock(node: Code, path: string): Block {
+  const line = node.position?.start.line ?? 1;
+  const options = new Map<string, string | undefined>();
   // The first attribute is the "fault" marker.
-  const options = new Map([...parseFenceAttributes(node)].slice(1));
-  const block = { code: node.value, line: node.position?.start.line ?? 1, options };
+  for (const [name, value] of listFenceAttributes(node).slice(1)) {
+    if (options.get(name) !== undefined) {
+      const hint = "Write it once. In a list, separate the names with commas.";
+      throw new ContentError({ path, line }, `This block has ${name}= twice.`, hint);
+    }
+    options.set(name, value);
+  }
+  const block = { code: node.value, line, options };
   for (const [name, value] of options) {
     const kind = markers.find((marker) => marker === name.toLowerCase());
     if (kind === undefined || value !== undefined) continue;
@@ -142,7 +150,7 @@ function readOwnBlocks(
  * @throws ContentError
  */
 export function readIncidentScripts(nodes: readonly Code[], path: string): IncidentScripts {
-  const blocks = nodes.map(readBlock);
+  const blocks = nodes.map((node) => readBlock(node, path));
   // This comes first, since a misspelled marker would otherwise be reported as a second fault.
   for (const block of blocks) assertKnownOptions(block, path);
   const fault = findOnly(blocks, "fault", path);

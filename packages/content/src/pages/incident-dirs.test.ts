@@ -50,6 +50,16 @@ it.each([
   expect(warnings.filter(({ hint }) => hint.includes("files= in pages/ops/stuck.md"))).toHaveLength(4);
 });
 
+it.each([
+  ["Sam's queue", `files="Sam's queue"`],
+  ["build_queue", String.raw`files=build\_queue`],
+  ["queue", 'name="The file=1 export" files=queue'],
+  ["queue", "files=old files=queue"],
+])("doesn't publish %s, given %s", (name, options) => {
+  writeEdition("", { "pages/stuck.md": createIncident(`on=ours ${options}`), [`pages/${name}/README.md`]: "# Secret" });
+  expect(assemble().pages.map(({ id }) => id)).toEqual(["pages/stuck"]);
+});
+
 it.each(["", "incidents/"])("doesn't publish an image from an incident in /%s", (parent) => {
   writeEdition("", {
     [`${parent}stuck.md`]: incident,

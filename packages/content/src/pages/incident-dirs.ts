@@ -1,16 +1,30 @@
 /** Finds the directories that an edition's incidents name with `files=`. They're for the sandbox, not for readers. */
 import { posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import { parseFenceAttributes } from "../parse/fence-attributes.ts";
+import { readMarkdown } from "../parse/markdown.ts";
 
-/** This doesn't parse the Markdown, because a draft or a broken incident has to keep its files private too. */
-const filesOption = /(?:```|~~~).*\bfault\b.*?\bfiles?\s*=\s*(?:["'“‘]([^"'”’\n]*)|([^\s`]+))/giu;
+/** This doesn't parse the whole page, because a draft or a broken incident has to keep its files private too. */
+const faultFence = /(?:```|~~~).*\bfault\b.*/giu;
+
+/** Also matches the near misses that a rehearsal rejects, such as `file = 'queue'`. */
+const looseOption = /\bfiles?\s*=\s*(?:["'“‘]([^"'”’]*)|([^\s`]+))/giu;
+
+/** Returns the value of `files=` as a rehearsal reads it, and anything else that the author may have meant. */
+function listValues(fence: string): readonly string[] {
+  const [node] = readMarkdown(fence).children;
+  const exact = node?.type === "code" ? parseFenceAttributes(node).get("files") : undefined;
+  const loose = Array.from(fence.matchAll(looseOption), ([, quoted, plain]) => quoted ?? plain!);
+  return exact === undefined ? loose : [exact, ...loose];
+}
 
 /** A Mac or Windows finds the directory whatever its case is. */
 const toKey = (path: string): string => `${path.replace(/\/$/u, "").normalize().toLowerCase()}/`;
 
 const listNamedDirs = (dir: EditionDir, incident: string): readonly string[] =>
-  [...dir.scan(incident).matchAll(filesOption)]
-    .map(([, quoted, plain]) => toKey(posix.join(posix.dirname(incident), (quoted ?? plain!).replaceAll("\\", "/"))))
+  (dir.scan(incident).match(faultFence) ?? [])
+    .flatMap(listValues)
+    .map((value) => toKey(posix.join(posix.dirname(incident), value.replaceAll("\\", "/"))))
     // An incident that hid itself would never have its error reported.
     .filter((key) => !toKey(incident).startsWith(key));
 

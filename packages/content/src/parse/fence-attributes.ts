@@ -3,10 +3,12 @@ import type { Code } from "mdast";
 const attributePattern = /(?<name>[\w-]+)(?:=(?:"(?<quoted>[^"]*)"|(?<plain>\S+)))?/gu;
 
 /** Parses the text after a code block's language, such as `file=a.yaml illustration`. A bare word has no value. */
-export const parseFenceAttributes = ({ meta }: Pick<Code, "meta">): ReadonlyMap<string, string | undefined> =>
-  new Map(
-    [...(meta ?? "").matchAll(attributePattern)].map(({ groups = {} }) => [
-      groups["name"]!,
-      groups["quoted"] ?? groups["plain"],
-    ]),
-  );
+export const listFenceAttributes = ({ meta }: Pick<Code, "meta">): readonly (readonly [string, string | undefined])[] =>
+  [...(meta ?? "").matchAll(attributePattern)].map(({ groups = {} }) => [
+    groups["name"]!,
+    groups["quoted"] ?? groups["plain"],
+  ]);
+
+/** If a name repeats, its last value wins. */
+export const parseFenceAttributes = (node: Pick<Code, "meta">): ReadonlyMap<string, string | undefined> =>
+  new Map(listFenceAttributes(node));
