@@ -50,6 +50,10 @@ describe.skipIf(process.platform !== "linux" || listMissingPackages([]).length >
     expect((await sandbox.must("cat /srv/copy")).trim()).toBe("edited");
   });
 
+  it("has none of Java's network or management settings, which can have passwords", async () => {
+    expect((await sandbox.must("find /etc -name net.properties -o -name management")).trim()).toBe("");
+  });
+
   it("has this Node.js, but no other directory of the user's", async () => {
     expect((await sandbox.must(onHost("one", "node --version"))).trim()).toBe(process.version);
     const visible = await sandbox.must("find /usr/local /home -mindepth 1 -type d | sort");

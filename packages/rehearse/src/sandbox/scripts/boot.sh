@@ -22,10 +22,11 @@ cp -RP /etc/alternatives /etc/ld.so.cache etc/
 for path in /etc/{manpath.config,groff,protocols,services}; do
   if [ -r "$path" ]; then cp -RP "$path" etc/; fi
 done
-# A JDK links to its settings in /etc. Java requires a file with passwords to be private, so those are left out.
+# A JDK links to these settings in /etc, and can't start without them. Its others can have a proxy's password.
 for dir in /etc/java*; do
   [ -d "$dir" ] || continue
-  find "$dir" -type d ! -perm -o=rx -prune -o -type f -perm -o=r -exec cp --parents -t . {} +
+  find "$dir" -type d ! -perm -o=rx -prune -o -type f -perm -o=r \
+    \( -path '*/security/*' -o -name 'jvm*.cfg' \) -exec cp --parents -t . {} +
 done
 
 for device in dev/{null,zero,random,urandom,tty}; do
