@@ -56,6 +56,25 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     expect((await fix(file, unstick)).problems).toEqual({});
   });
 
+  it("passes a fix that ends by restarting a slow server", async () => {
+    const server = addService(
+      "one",
+      "server",
+      "rm -f /srv/up; [ ! -e /srv/slow ] || sleep 30; touch /srv/up; sleep infinity",
+    );
+    const file = buildFile(
+      { setup: server, request: "[ -e /srv/up ]", fault: "touch /srv/slow; rm /srv/up" },
+      "hosts=one",
+    );
+    expect((await fix(file, "ssh one systemctl restart server")).problems).toEqual({});
+  });
+
+  it("isn't fooled by a lucky streak, even if a reboot would end the fault", async () => {
+    const request = "ssh one 'echo >> /run/sent; [ ! -e /run/flaky ] || (( $(wc -l < /run/sent) % $(< /run/flaky) ))'";
+    const file = buildFile({ setup: "true", request, fault: "ssh one 'echo 5 > /run/flaky'" }, "hosts=one");
+    expect((await fix(file, "ssh one 'echo 31 > /run/flaky'")).problems).toEqual({ service: "failed" });
+  });
+
   it("waits for a backlog that's still shrinking", async () => {
     const setup = `${createQueue}\n${addService("one", "worker", work(0.12))}`;
     expect((await fix(buildQueue({ setup }), `sleep 30; ${unstick}`)).problems).toEqual({});
@@ -73,7 +92,7 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
   it("fails a restart that only hides a slow leak", async () => {
     const request = "ssh one '[ ! -e /etc/leaky ] || echo >> /run/leaked; [ $(cat /run/leaked | wc -l) -le 60 ]'";
     const file = buildFile({ setup: "true", request, fault: "ssh one touch /etc/leaky" }, "hosts=one");
-    expect((await fix(file, "cloud reboot one")).problems).toEqual({ "after a reboot": "failed" });
+    expect((await fix(file, "cloud reboot one")).problems).toEqual({ service: "failed" });
   });
 
   it("excuses the records that the fault deleted, and says so", async () => {

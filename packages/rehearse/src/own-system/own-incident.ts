@@ -7,13 +7,13 @@ import { toComplication } from "../file-incident/teaching.ts";
 import type { Check, FileIncident } from "../incident.ts";
 import { judgePrograms, readOverrides } from "./check-programs.ts";
 import { judgeService, watchService } from "./check-service.ts";
-import type { Expectation, ServiceResult } from "./check-service.ts";
+import type { ServiceResult } from "./check-service.ts";
 import { judgeServices, listStopped, readServices, watchServices } from "./check-services.ts";
 import { checkStored, listAcknowledged, listLimits } from "./check-stored.ts";
 import { breakSystem, startSystem } from "./prepare.ts";
 import type { Comparison } from "./prepare.ts";
 import { requestsInRow } from "./streak.ts";
-import { bootPatienceSeconds, getStallSeconds, rebootAndWatch } from "./system.ts";
+import { getStallSeconds, rebootAndWatch, recoverySeconds } from "./system.ts";
 import type { OwnSystem } from "./system.ts";
 import { describeOwnIncident, describeUnchecked, getServiceName } from "./teaching.ts";
 
@@ -24,9 +24,6 @@ interface GradedSystem extends OwnSystem {
   isServed?: boolean;
   hasCheckedStored?: true;
 }
-
-/** The time that a fix gets to take effect. */
-const fixPatienceSeconds = 20;
 
 /** This streak takes over ten seconds, so it also catches a job that starts at boot and brings the fault back. */
 const requestsAfterReboot = 2 * requestsInRow;
@@ -42,25 +39,20 @@ function judge(system: GradedSystem, name: string, result: ServiceResult): Check
   return judgeService(name, result, { outage: getServiceName(system.file), wasUnreadableAtAlert });
 }
 
-async function checkService(system: GradedSystem, name: string, expectation: Expectation): Promise<Check> {
-  return judge(system, name, await watchService(system.customers, expectation));
-}
-
-/** The block may have restarted a host, or repeated a trigger that takes a while to show. */
-function checkAfterAuthor(system: GradedSystem): Promise<Check> {
-  const inRow = requestsInRow + getComparison(system).onsetRequests;
-  return checkService(system, afterCheck, { inRow, patienceSeconds: bootPatienceSeconds });
+async function checkService(system: GradedSystem, name: string): Promise<Check> {
+  const inRow = requestsInRow + getComparison(system).survivors;
+  return judge(system, name, await watchService(system.customers, { inRow, patienceSeconds: recoverySeconds }));
 }
 
 async function checkRecovery(system: GradedSystem, onStage?: (stage: string) => void): Promise<readonly Check[]> {
   const { sandbox, customers } = system;
-  const { requirements, onsetRequests, servicesAtAlert } = getComparison(system);
-  const service = await checkService(system, "service", { inRow: requestsInRow, patienceSeconds: fixPatienceSeconds });
+  const { requirements, survivors, servicesAtAlert } = getComparison(system);
+  const service = await checkService(system, "service");
   customers.emit("checked", service.ok === true);
   if (service.ok !== true) return [service];
   const stopped = listStopped(requirements.running, servicesAtAlert, await readServices(sandbox));
   onStage?.("rebooting");
-  const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot + onsetRequests);
+  const { result, servicesAtBoot } = await rebootAndWatch(system, requestsAfterReboot + survivors);
   const rebooted = judge(system, "after a reboot", result);
   if (rebooted.ok !== true) return [service, rebooted];
   return [service, rebooted, judgeServices(stopped, await watchServices(sandbox, requirements, servicesAtBoot))];
@@ -100,7 +92,7 @@ export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSys
     checkRecovery,
     checkDamage,
     ...(check !== undefined && {
-      checkLast: (system) => runAuthorCheck(system.sandbox, check, () => checkAfterAuthor(system)),
+      checkLast: (system) => runAuthorCheck(system.sandbox, check, () => checkService(system, afterCheck)),
     }),
     describeUnchecked: (system) =>
       describeUnchecked(file, {

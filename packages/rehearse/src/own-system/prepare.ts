@@ -21,15 +21,15 @@ import type { Baseline } from "./check-stored.ts";
 import { Customers } from "./customers.ts";
 import type { IdCounts } from "./ledger.ts";
 import { listProcesses } from "./reboot.ts";
-import { countBeforeOnset, judgeOutage, requestsInRow } from "./streak.ts";
+import { countSurvivors, judgeOutage, requestsInRow } from "./streak.ts";
 import { drain, getStallSeconds, rebootAndWatch } from "./system.ts";
 import type { OwnSystem } from "./system.ts";
 
 /** The state that a fix is compared with. */
 export interface Comparison {
   readonly requirements: Requirements;
-  /** The number of requests that succeeded after the fault. A restart that fixes nothing can buy that many again. */
-  readonly onsetRequests: number;
+  /** The number of requests that succeeded after the fault. Luck, or a restart that fixes nothing, can repeat that. */
+  readonly survivors: number;
   readonly servicesAtAlert: Services;
   readonly healthyOverrides: Overrides;
   readonly overridesAtAlert: Overrides;
@@ -137,7 +137,7 @@ async function gradeHealthy(system: OwnSystem, setup: Block): Promise<readonly s
   return required.filter((name) => !problems.some(({ service }) => service === name));
 }
 
-/** Runs the fault, and confirms that doing nothing would fail. Returns the number of requests that it took to show. */
+/** Runs the fault, and confirms that doing nothing would fail. Returns the number of requests that survived it. */
 async function causeOutage(system: OwnSystem, fault: Block): Promise<number> {
   const { sandbox, customers } = system;
   const { entries } = customers.ledger;
@@ -148,10 +148,10 @@ async function causeOutage(system: OwnSystem, fault: Block): Promise<number> {
   const output = await script;
   const endedAt = readClock();
   const outage = await customers.waitFor(() => judgeOutage(entries.slice(first), endedAt));
-  if (outage === "lasting") return countBeforeOnset(entries, endedAt);
+  if (outage === "lasting") return countSurvivors(entries, endedAt);
   if (outage === "healed") {
     const hint = "Make it last until someone fixes it, and fail at least one request in five.";
-    throw createBlockError(fault, "The fault ended by itself", hint, output);
+    throw createBlockError(fault, "The fault ended by itself, or fails too few requests", hint, output);
   }
   const hint =
     system.file.stored === undefined
@@ -189,7 +189,7 @@ export async function breakSystem(system: OwnSystem): Promise<Comparison> {
     readServices(sandbox),
     customers.forgetFailures(),
   ]);
-  const onsetRequests = await causeOutage(system, fault);
+  const survivors = await causeOutage(system, fault);
   const [stored, overridesAtAlert, servicesAtAlert] = await Promise.all([
     recordStored(system, beforeFault),
     readOverrides(sandbox),
@@ -199,7 +199,7 @@ export async function breakSystem(system: OwnSystem): Promise<Comparison> {
   const steady = running.filter((name) => healthyServices.get(name)?.exits.includes("clean") === false);
   return {
     requirements: { running, steady },
-    onsetRequests,
+    survivors,
     servicesAtAlert,
     healthyOverrides,
     overridesAtAlert,

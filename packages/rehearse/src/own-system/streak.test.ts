@@ -1,6 +1,7 @@
+import { keyedRandom } from "@fieldbook/kernel";
 import { expect, it } from "vitest";
 import { buildEntries } from "./entries.fixture.ts";
-import { countBeforeOnset, countStreak, isShrinking, judgeOutage } from "./streak.ts";
+import { countStreak, countSurvivors, isShrinking, judgeOutage, requestsInRow } from "./streak.ts";
 
 const ok = (count: number): string => ".".repeat(count);
 
@@ -18,7 +19,9 @@ it.each([
 it.each([
   ["three seconds of errors", "x".repeat(13), "lasting"],
   ["a stuck queue", "L".repeat(13) + "?".repeat(20), "lasting"],
-  ["one failure in five", "x....".repeat(4), "lasting"],
+  ["one failure in five", "x....".repeat(12), "lasting"],
+  ["too few failures to measure their rate", "x....".repeat(11), undefined],
+  ["rejections among requests that are still waiting", "x????".repeat(4), undefined],
   ["an outage that starts late", ok(99) + "x".repeat(13), "lasting"],
   ["a stray failure, and then an outage", `x${ok(30)}${"x".repeat(13)}`, "lasting"],
   ["a brief outage so far", "x".repeat(12), undefined],
@@ -30,8 +33,33 @@ it.each([
   expect(judgeOutage(buildEntries(pattern), 0)).toBe(expected);
 });
 
-it("counts the successes between the end of the fault's script and its first failure", () => {
-  expect(countBeforeOnset(buildEntries("x......x.x"), 1)).toBe(3);
+it("confirms an outage from three timeouts in a row, but not from two", () => {
+  const judge = (pattern: string) =>
+    judgeOutage(
+      buildEntries(pattern).map((entry, index) => ({ ...entry, startedAt: 4 * index })),
+      0,
+    );
+  expect([judge(".xx"), judge(".xxx")]).toEqual([undefined, "lasting"]);
+});
+
+it("counts the successes between the end of the fault's script and its latest failure", () => {
+  expect(countSurvivors(buildEntries("x......x?x.."), 1)).toBe(4);
+});
+
+it.each([2, 5, 10, 15, 30])("makes the streak too long for luck if %i in 100 requests fail at random", (percent) => {
+  const random = keyedRandom(1);
+  let sent = 0;
+  const send = (): string => (random.below(100, 0, sent++) < percent ? "x" : ".");
+  function passesByLuck(): boolean {
+    let pattern = "";
+    let outage;
+    while ((outage = judgeOutage(buildEntries(pattern), 0)) === undefined) pattern += send() + send() + send() + send();
+    const streak = ok(requestsInRow + countSurvivors(buildEntries(pattern), 0));
+    // The streak has to start within a minute.
+    const graded = Array.from({ length: 240 + streak.length }, send).join("");
+    return outage === "lasting" && graded.includes(streak);
+  }
+  expect(Array.from({ length: 200 }, passesByLuck)).not.toContain(true);
 });
 
 it("doesn't count an outage that ended with the fault's own script", () => {

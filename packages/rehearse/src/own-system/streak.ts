@@ -9,6 +9,13 @@ export const requestsInRow = 20;
 /** The time that an outage has to last. Without it, a fast machine would confirm a brief one before it ended. */
 const minOutageSeconds = 3;
 
+/**
+ * The failures that confirm an outage. The grade's streak grows by the successes among them, so a fault that fails
+ * requests at random has about one chance in 2^12 of going quiet for that long after any failure, whatever its rate is.
+ * If nothing succeeds in between, a few are enough, since each one may be a slow timeout.
+ */
+const minFailures = { scattered: 12, inRow: 3 };
+
 /** The number of requests that may still succeed after the fault, as they use up the last connections or disk space. */
 const maxRequestsBeforeOutage = 100;
 
@@ -19,9 +26,11 @@ export function countStreak(entries: readonly Entry[]): number {
   return firstWaiting === -1 ? sinceFailure.length : firstWaiting;
 }
 
-/** Counts the requests that still succeeded after a fault, such as a leak, before its first failure. */
-export const countBeforeOnset = (entries: readonly Entry[], faultEndedAt: number): number =>
-  entries.filter(({ startedAt }) => startedAt >= faultEndedAt).findIndex(hasError);
+/** Counts the requests that got through after a fault, such as a leak or a flaky server, up to its latest failure. */
+export const countSurvivors = (entries: readonly Entry[], faultEndedAt: number): number =>
+  entries
+    .slice(0, entries.findLastIndex(hasError))
+    .filter((entry) => entry.startedAt >= faultEndedAt && !hasError(entry)).length;
 
 /** The size of the backlog at a time from `readClock`. */
 export interface BacklogSample {
@@ -48,11 +57,17 @@ export function judgeOutage(
   let onset: Entry | undefined;
   let streak = 0;
   let successes = 0;
-  for (const entry of entries.filter(({ startedAt }) => startedAt >= faultEndedAt)) {
+  let failures = 0;
+  const afterFault = entries.filter(({ startedAt }) => startedAt >= faultEndedAt);
+  const firstFailure = afterFault.findIndex(hasError);
+  for (const [index, entry] of afterFault.entries()) {
     if (hasError(entry)) {
-      // A streak this long would pass the grade, so the failures before it weren't part of a lasting outage.
+      failures += 1;
+      // Service was back for a streak this long, so the time before it wasn't part of a lasting outage.
       if (onset === undefined || streak >= requestsInRow) onset = entry;
-      if (entry.startedAt >= onset.startedAt + minOutageSeconds) return "lasting";
+      const isUnbroken = failures === index - firstFailure + 1;
+      const hasEnoughFailures = failures >= (isUnbroken ? minFailures.inRow : minFailures.scattered);
+      if (hasEnoughFailures && entry.startedAt >= onset.startedAt + minOutageSeconds) return "lasting";
       streak = 0;
     } else if (entry.state === "ok") {
       streak += 1;

@@ -17,8 +17,11 @@ export interface OwnSystem {
   readonly ownProcesses: readonly string[];
 }
 
-/** The time that a system gets to serve requests after it boots. RabbitMQ needs most of it on a busy machine. */
-export const bootPatienceSeconds = 60;
+/**
+ * The time that a system gets to serve requests after a reboot, a fix, or the author's check, since each of them may
+ * restart a server. RabbitMQ needs most of it on a busy machine.
+ */
+export const recoverySeconds = 60;
 
 /** The time without progress after which a missing ID counts as lost. It leaves room for a retry's backoff. */
 export const getStallSeconds = ({ file }: OwnSystem): number => file.within + 10;
@@ -43,7 +46,7 @@ export async function rebootAndWatch(
   await reboot(sandbox, system.ownProcesses);
   customers.resume();
   const [result, servicesAtBoot] = await Promise.all([
-    watchService(customers, { inRow, patienceSeconds: bootPatienceSeconds }),
+    watchService(customers, { inRow, patienceSeconds: recoverySeconds }),
     readServices(sandbox),
   ]);
   return { result, servicesAtBoot };

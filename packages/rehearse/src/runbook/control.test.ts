@@ -5,8 +5,8 @@ import { planPlayedControl } from "./control.ts";
 const plan = (text: string, recoveredAt: number, at = 5) =>
   planPlayedControl({ commands: [{ at, text }], recoveredAt } as Partial<Timeline> as Timeline);
 
-it("runs a control after a quick recovery, but not after a long one", () => {
-  expect([plan("fix-it", 20), plan("fix-it", 600)]).toEqual([20, undefined]);
+it("runs a control unless the player worked for over a minute", () => {
+  expect([plan("fix-it", 20), plan("ls", 90), plan("fix-it", 600, 590)]).toEqual([20, 90, undefined]);
 });
 
 it("allows for a few lucky requests just before the fix", () => {
@@ -14,7 +14,7 @@ it("allows for a few lucky requests just before the fix", () => {
 });
 
 it("gives no verdict if the player only waited, or service came back first", () => {
-  expect([plan("status; sleep 600\nhint", 600), plan("fix-it", 600, 700)]).toMatchObject([
+  expect([plan("status; sleep 600\nhint; exit", 600), plan("fix-it", 600, 700)]).toMatchObject([
     { name: "control", ok: undefined },
     { name: "control", ok: undefined },
   ]);

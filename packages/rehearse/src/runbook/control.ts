@@ -29,7 +29,7 @@ export function judgeControl(checks: readonly GradedCheck[], seconds: number): C
   return { ...control, ok: undefined, saw };
 }
 
-/** A player who takes longer than this doesn't have to wait as long again for a control. */
+/** A player who works on the fix for longer than this doesn't have to wait as long again for a control. */
 const maxPlayedSeconds = 60;
 
 /** If only some requests were failing, the streak that ends an outage can start this long before its fix. */
@@ -37,15 +37,20 @@ const luckySeconds = 10;
 
 /** Matches `help`, `hint`, and the other commands that can't have fixed anything. */
 const isIdle = ({ text }: TimelineCommand): boolean =>
-  /^(?:clear|help|hint|status|true|sleep [\d.]+|[\s;])*$/u.test(text);
+  /^(?:clear|exit|help|hint|status|true|sleep [\d.]+|[\s;])*$/u.test(text);
 
 /** Decides how to confirm a player's pass: with a control that waits this many seconds, with a check, or not at all. */
 export function planPlayedControl({ commands, recoveredAt }: Timeline): number | Check | undefined {
-  if (commands.every((command) => isIdle(command) || command.at > (recoveredAt ?? Infinity) + luckySeconds)) {
+  const lastAttempt = commands.findLast(
+    (command) => !isIdle(command) && command.at <= (recoveredAt ?? Infinity) + luckySeconds,
+  );
+  if (lastAttempt === undefined) {
     const saw = "service came back before you ran any command, so the fault ends by itself";
     return { ...control, ok: undefined, saw };
   }
-  return recoveredAt !== undefined && recoveredAt <= maxPlayedSeconds ? recoveredAt : undefined;
+  return recoveredAt !== undefined && Math.min(recoveredAt, lastAttempt.at) <= maxPlayedSeconds
+    ? recoveredAt
+    : undefined;
 }
 
 async function gradeWaiting(incident: AnyIncident, seconds: number, options: RehearsalOptions) {
