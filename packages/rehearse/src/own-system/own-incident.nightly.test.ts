@@ -101,6 +101,11 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     expect(run.unchecked).toContain("the 1 stored ID that the fault removed");
   });
 
+  it("fails a fix that only drops jobs that were already waiting at the alert", async () => {
+    const { problems } = await fix(buildQueue(), `set -- /srv/queue/*; rm "$1" "$2"; ${unstick}`);
+    expect(problems).toEqual({ "nothing lost": "failed" });
+  });
+
   it("fails wiping a store that the fault made unreadable", async () => {
     const file = buildQueue({ stored: "[ ! -e /srv/stuck ]; cat /srv/done" });
     expect((await fix(file, "true")).problems).toEqual({ service: "failed" });

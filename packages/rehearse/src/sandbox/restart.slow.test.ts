@@ -38,6 +38,13 @@ describe.skipIf(!canRun)("Restart= in a team's own system (needs Linux)", { conc
     expect(await sandbox.must("systemctl daemon-reload")).toBe("");
   });
 
+  it("cancels a pending restart when the service is stopped", async () => {
+    await start("pending", "exit 1", "Restart=always RestartSec=2");
+    await sandbox.must("until [ -e /run/unit-state/pending.service.exits ]; do sleep 0.1; done");
+    const { output } = await sandbox.run("systemctl stop pending; sleep 3; systemctl is-active pending");
+    expect(output).toBe("inactive");
+  });
+
   it("starts a crashed service again, but not one that was stopped", async () => {
     await start("worker", "exit 1", "Restart=always RestartSec=100ms");
     await sandbox.must("until [ -e /run/unit-state/worker.service.exits ]; do sleep 0.1; done");

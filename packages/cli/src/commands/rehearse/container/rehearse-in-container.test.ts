@@ -1,11 +1,14 @@
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { existsSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../../fieldbook.fixture.ts";
 import { Progress } from "../progress.ts";
+import { thisInstallation } from "./build-context.ts";
+import { describeImage } from "./image.ts";
 import type { Result, Task } from "./protocol.ts";
-import { reportResult } from "./rehearse-in-container.ts";
-import { createTerminal } from "./stand-in-engine.fixture.ts";
+import { reportResult, runInContainer } from "./rehearse-in-container.ts";
+import { createStandIns, createTerminal } from "./stand-in-engine.fixture.ts";
 
 const { dir } = useTempDir();
 const game: Task = { incident: "redis-full", seeds: [0], options: {} };
@@ -35,6 +38,15 @@ it.each<[Partial<Result>, string]>([
   const { player, printed, readPasses } = createPlayer(true);
   await expect(reportResult(game, { code: 0, hasPlayed: true, ...result }, player)).rejects.toMatchObject({ message });
   expect([printed.out, readPasses()]).toEqual(["", {}]);
+});
+
+it("runs a team's own system in the image that has its packages", async () => {
+  const blocks = ["on=ours packages=jq", "setup", "request"].map((meta) => `~~~sh fault ${meta}\nx\n~~~\n`);
+  const incident = parseIncidentFile(`## Alert\n\nDown.\n\n${blocks.join("")}`, "ours.md");
+  const { environment, listCalls } = createStandIns({ docker: {} });
+  await runInContainer({ ...game, incident, runbook: { name: "fix.md" } }, createPlayer().player, environment);
+  const { tag } = describeImage(thisInstallation, environment, ["jq"]);
+  expect(listCalls().find((call) => call.startsWith("docker run"))).toContain(tag);
 });
 
 it("writes no debrief that the user didn't ask for", async () => {
