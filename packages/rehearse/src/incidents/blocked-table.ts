@@ -14,6 +14,7 @@ import { withBaseline } from "../postgres-stack/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../postgres-stack/shop.ts";
 import { addTraffic } from "../postgres-stack/traffic.ts";
 import { teaching } from "../teaching/blocked-table.ts";
+import { findPid } from "./find-pid.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };
 
@@ -55,7 +56,7 @@ done\n`;
 
 /** A person picks the session that's printed with the migration's role, and the index that the migration names. */
 const choices: Choices = {
-  PID: (printed) => /^\W*(\d+)\b.*\bmigrator\b/mu.exec(printed)?.[1],
+  PID: (printed) => findPid(printed, /\bmigrator\b/u),
   INDEX: (printed) => /\borders_by_\w+/u.exec(printed)?.[0],
 };
 
