@@ -1,16 +1,18 @@
-// Notices when `set -e` would have stopped a step.
+// Notices when `set -e` would have stopped a step, or when a server rejected one of its commands.
 import { quoteForShell } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import type { Rehearsal } from "../rehearsal.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
+import { findClientError } from "./client-errors.ts";
 import type { Step } from "./read-runbook.ts";
 import type { WatchedResult } from "./watched-result.ts";
 
 type Operator = Pick<Rehearsal, "type" | "typeAndRecord">;
 
 const maxCommandChars = 60;
+const maxErrorChars = 120;
 
 export const readWatchScript = (): string => readFileSync(new URL("watch-failures.sh", import.meta.url), "utf8");
 
@@ -33,7 +35,9 @@ function explainFailure({ code, line }: Step, { failures = [], output }: Command
   const [, status, command = ""] = /^\d+ (\d+) (.*)/u.exec(report ?? "") ?? [];
   if (status !== undefined) return `\`${truncate(command, maxCommandChars)}\` exited with ${status}`;
   const error = findExpansionError(code, output);
-  return error === undefined ? undefined : `Bash reported "${error}"`;
+  if (error !== undefined) return `Bash reported "${error}"`;
+  const reply = findClientError(code, output);
+  return reply === undefined ? undefined : `it printed "${truncate(reply, maxErrorChars)}"`;
 }
 
 /** Runs a step in a shell that has run `readWatchScript`. */

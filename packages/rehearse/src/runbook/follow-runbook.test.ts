@@ -113,6 +113,12 @@ it("can't vouch for a step that replaces the ERR trap, but watches the next one,
   expect(steps[1]).toMatchObject({ output: "status 3", failed: expect.stringContaining("exited with 3") as string });
 });
 
+it("fails a step whose client prints an error and exits with 0", async () => {
+  const code = "redis-cli() { echo 'ERR unknown command'; }; redis-cli scann";
+  const { steps } = await follow([[code], [code, "", "sh may-fail"]]);
+  expect(steps.map(({ failed }) => failed)).toEqual(['it printed "ERR unknown command"', undefined]);
+});
+
 it("reports each block that it can't run, and never runs a manual one", async () => {
   const { steps, recorded } = await follow([
     ["echo first"],
