@@ -50,7 +50,7 @@ export function findTestIncident(
   const file = findPageFile(name, pages);
   if (file === undefined) {
     // A team server can post this warning in a thread, so it mustn't name a draft.
-    const published = pages.filter((page) => !isUnpublished(dir, page));
+    const published = pages.filter((page) => hasIncidentScript(dir.scan(page)) && !isUnpublished(dir, page));
     const suggestion = suggestNames(name, [...stockNames, ...published.map(toName)]);
     const hint = `Use a stock incident's name, or a page's path in pages/. ${suggestion}`;
     throw new ContentError(location, `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint);

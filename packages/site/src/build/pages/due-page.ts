@@ -31,14 +31,14 @@ const renderDueDate = ({ kind, due }: DueItem): string =>
 
 const renderRow = (item: DueItem): string =>
   `<tr><td>${renderDueDate(item)}</td><td><a href="${item.url}">${escapeHtml(item.title)}</a></td>` +
-  `<td>${escapeHtml(item.owners.join(", "))}</td><td>${renderLastCheck(item)}</td></tr>`;
+  `<td>${renderLastCheck(item)}</td><td>${escapeHtml(item.owners.join(", "))}</td></tr>`;
 
 const renderTable = (caption: string, column: string, dateColumn: string, items: readonly DueItem[]): string =>
   items.length === 0
     ? "<p>None are scheduled.</p>"
     : `
 <div class="table-frame" tabindex="0" role="region" aria-label="${caption}"><table>
-<thead><tr><th>Due by</th><th>${column}</th><th>Owner</th><th>${dateColumn}</th></tr></thead>
+<thead><tr><th>Due by</th><th>${column}</th><th>${dateColumn}</th><th>Owner</th></tr></thead>
 <tbody>${items.map(renderRow).join("\n")}</tbody>
 </table></div>`;
 

@@ -222,3 +222,8 @@ it("has no verdict for an edition without tests, even if its base has some", asy
     err: expect.stringContaining("nothing to test") as string,
   });
 });
+
+it("asks for the edition when it's only given a page from outside", async () => {
+  const { code, err } = await runTest(passed, [join(createEdition().dir, "pages/ops/memory.md")]);
+  expect([code, err]).toEqual([2, expect.stringContaining("Pass the edition's directory.")]);
+});

@@ -1,6 +1,8 @@
 /** `fieldbook edition test`: runs each runbook that has `testedBy` against its incident. */
 import { EditionDir, formatPassLine, getTestDueDate } from "@fieldbook/content/runbook-tests";
 import { toExitCode } from "@fieldbook/kernel/verdict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { Environment, ExitCode } from "../../../command-line.ts";
 import { isUserError, UserError } from "../../../terminal.ts";
 import type { Terminal } from "../../../terminal.ts";
@@ -92,7 +94,7 @@ export async function testEdition(
   environment: Environment,
 ): Promise<ExitCode> {
   const dir = new EditionDir(path);
-  if (!dir.has("edition.yaml"))
+  if (!existsSync(join(path, "edition.yaml")))
     throw new UserError(`There's no edition.yaml in ${path}. Pass the edition's directory.`);
   const runbooks = selectRunbooks(dir, pages);
   const progress = options.json || options.junit ? { ...terminal, out: terminal.err } : terminal;
