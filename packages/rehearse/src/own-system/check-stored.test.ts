@@ -30,7 +30,7 @@ it.each([
 
 it("gives an example of each problem", () => {
   expect(judge("b b").saw).toBe(
-    "of 3 acknowledged IDs, 2 are missing (such as old), and 1 is stored more than once (such as b)",
+    "of 3 required IDs, 2 are missing (such as old), and 1 is stored more than once (such as b)",
   );
 });
 

@@ -36,7 +36,7 @@ export function listLimits(acknowledged: readonly string[], { beforeFault, atAle
 const listMissing = (limits: Limits, ids: IdCounts): readonly string[] =>
   [...limits.keys()].filter((id) => !ids.has(id));
 
-const check = { name: "nothing lost", consequence: "Customers were told that each of these succeeded, once." };
+const check = { name: "nothing lost", consequence: "Each of these was acknowledged, or was stored before the fault." };
 
 const describeIds = (ids: readonly string[], problem: string): readonly string[] =>
   ids.length === 0 ? [] : [`${pluralize(ids.length, "is", "are")} ${problem} (such as ${truncate(ids[0]!, 60)})`];
@@ -50,7 +50,7 @@ export function judgeStored(limits: Limits, ids: IdCounts, windowSize?: number):
   }
   const repeated = [...limits].filter(([id, limit]) => (ids.get(id) ?? 0) > limit).map(([id]) => id);
   const problems = [...describeIds(missing, "missing"), ...describeIds(repeated, "stored more than once")];
-  const total = pluralize(limits.size, "acknowledged ID");
+  const total = pluralize(limits.size, "required ID");
   return problems.length === 0
     ? { ...check, ok: true, saw: `of ${total}, none is missing or repeated` }
     : { ...check, ok: false, saw: `of ${total}, ${problems.join(", and ")}` };

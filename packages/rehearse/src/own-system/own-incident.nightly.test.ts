@@ -154,10 +154,14 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     [
       "a failing request",
       { request: "true\necho Traceback >&2; echo KeyError >&2; false" },
-      /^ours\.md:\d+: The request block fails.*error was: KeyError$/u,
+      /^ours\.md:\d+: The request block fails.*error was: KeyError$/mu,
     ],
     ["a slow request", { request: "sleep 60" }, /The request block fails.*timed out after 4 seconds/u],
-    ["a misspelled command", { stored: "cta /srv/done" }, /The stored block fails.*cta: command not found/u],
+    [
+      "a misspelled command",
+      { stored: "cta /srv/done" },
+      /The stored block fails.*cta: command not found\nCorrect its name/u,
+    ],
     [
       "quoted IDs",
       { stored: "tr -d ' \\r' < /srv/done | sed 's/.*/\"&\"/'" },

@@ -74,10 +74,12 @@ async function assertServed(system: OwnSystem, result: ServiceResult, when: stri
   const logs = await readCrashLogs(system);
   if (failure !== undefined) {
     const problem = `The ${failure.block} block fails ${when}`;
+    // Waiting or rebooting has nothing to do with a missing command.
+    const advice = failure.isBroken ? "Correct its name, or add it to packages=." : hint;
     throw createBlockError(
       { path, line: failure.line },
       problem,
-      `${hint} Its last error was: ${failure.reason}${logs}`,
+      `Its last error was: ${failure.reason}\n${advice}${logs}`,
     );
   }
   const read = system.customers.ledger.lastRead!;
@@ -86,7 +88,7 @@ async function assertServed(system: OwnSystem, result: ServiceResult, when: stri
   throw createBlockError(
     { path, line: stored!.line },
     `The stored block didn't print ${id} within ${pluralize(within, "second")} ${when}`,
-    `Print every finished ID alone on its line, or raise within=. ${hint} ${printed}${logs}`,
+    `Check that the request block sends $ID, and that this block prints each finished ID alone on its line. If the work is slow, raise within=. ${hint} ${printed}${logs}`,
   );
 }
 

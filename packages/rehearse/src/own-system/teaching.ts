@@ -64,7 +64,9 @@ export function describeUnchecked({ stored, check }: OwnIncidentFile, { hasCheck
   return [
     "The grade only knows what the incident's file tests.",
     `${subject} doesn't check that results are correct, or what happened to other clients' new work.`,
-    ...(stored === undefined ? ["The file has no stored block, so lost or repeated work goes unnoticed."] : []),
+    stored === undefined
+      ? "The file has no stored block, so lost or repeated work goes unnoticed."
+      : "Its reboot waits for queued work to finish, so it doesn't show that a queue is durable.",
     ...(stored === undefined || hasCheckedStored
       ? []
       : ["It didn't count lost requests, because they look like waiting ones until service is back."]),
