@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -49,7 +49,9 @@ function createMachine(): string {
   };
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), content, { mode: path.includes("private") ? 0o640 : 0o644 });
+    writeFileSync(join(root, path), content);
+    // A mode that's passed to writeFileSync depends on the umask.
+    chmodSync(join(root, path), path.includes("private") ? 0o640 : 0o644);
   }
   return root;
 }
