@@ -71,8 +71,8 @@ it("records a pass on one line, and changes nothing else", async () => {
 });
 
 it("keeps an edit made during the run, and records the pass for the steps that ran", async () => {
-  const { dir, read } = createEdition();
-  await runTest(passed, [dir, "--record"], { exec: `sed -i s/^fix/break/ '${dir}/pages/ops/memory.md'` });
+  const { dir, read } = createEdition({ "edited.txt": runbook.replace("\nfix\n", "\nbreak\n") });
+  await runTest(passed, [dir, "--record"], { exec: `cp '${dir}/edited.txt' '${dir}/pages/ops/memory.md'` });
   expect(read()).toContain("\nbreak\n");
   expect((await runTest(passed, [dir])).out).toContain("To show this pass on the page");
 });
