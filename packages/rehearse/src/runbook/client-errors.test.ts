@@ -1,23 +1,30 @@
 import { expect, it } from "vitest";
 import { findClientError } from "./client-errors.ts";
 
+const findError = (code: string, output: string) => findClientError(code, output, () => Promise.resolve(""));
+
 it.each([
   ["redis-cli scann 0", "ERR unknown command 'scann'"],
   ["ssh cache valkey-cli get jobs", "WRONGTYPE Operation against a key"],
   ["psql <<'SQL'\nTABLE ordrs;\nSQL", 'ERROR:  relation "ordrs" does not exist'],
-])("finds the error from %j", (code, error) => {
-  expect(findClientError(code, `Before\n${error}\nAfter`)).toBe(error);
+  ["redis-cli scann 0 || exit 1", "ERR unknown command 'scann'"],
+  ["redis-cli ping || true\nredis-cli scann 0", "ERR unknown command 'scann'"],
+  ["rm -f lock || true\nredis-cli scann 0", "ERR unknown command 'scann'"],
+  [`echo "SELECT ref || name FROM ordrs" | psql`, 'ERROR:  relation "ordrs" does not exist'],
+])("finds the error from %j", async (code, error) => {
+  expect(await findError(code, `Before\n${error}\nAfter`)).toBe(error);
 });
 
-it("leaves out the location of an error in a psql script", () => {
-  expect(findClientError("psql -f a.sql", "psql:a.sql:3: ERROR:  no")).toBe("ERROR:  no");
+it("leaves out the location of an error in a psql script", async () => {
+  expect(await findError("psql -f a.sql", "psql:a.sql:3: ERROR:  no")).toBe("ERROR:  no");
 });
 
 it.each([
   ["tail /var/log/app.log # redis is next", "ERR max number of clients reached"],
   ["psql -c 'SELECT 1'; tail postgres.log", "2027-01-05 10:00:00 UTC [7] ERROR:  deadlock detected"],
   ["psql \\\n  -c 'DROP INDEX a' || true", 'ERROR:  index "a" does not exist'],
+  ["# psql may not find it\npsql -c 'DROP INDEX a' || echo gone\nsleep 1", 'ERROR:  index "a" does not exist'],
   ["until redis-cli -e set a 1; do sleep 1; done", "OOM command not allowed"],
-])("allows %j", (code, output) => {
-  expect(findClientError(code, output)).toBeUndefined();
+])("allows %j", async (code, output) => {
+  expect(await findError(code, output)).toBeUndefined();
 });

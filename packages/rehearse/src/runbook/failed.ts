@@ -5,7 +5,7 @@ import { stripVTControlCharacters } from "node:util";
 import type { Rehearsal } from "../rehearsal.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
-import { findClientError } from "./client-errors.ts";
+import { findClientError, printDefinitions } from "./client-errors.ts";
 import type { Step } from "./read-runbook.ts";
 import type { WatchedResult } from "./watched-result.ts";
 
@@ -29,14 +29,20 @@ function findExpansionError(code: string, output: string): string | undefined {
   )?.[1];
 }
 
-function explainFailure({ code, line }: Step, { failures = [], output }: CommandResult): string | undefined {
+async function explainFailure(
+  operator: Operator,
+  { code, line }: Step,
+  { failures = [], output, ended }: CommandResult,
+): Promise<string | undefined> {
   // An earlier step's background job reports that step's line.
   const report = failures.find((text) => text.startsWith(`${line} `));
   const [, status, command = ""] = /^\d+ (\d+) (.*)/u.exec(report ?? "") ?? [];
   if (status !== undefined) return `\`${truncate(command, maxCommandChars)}\` exited with ${status}`;
   const error = findExpansionError(code, output);
   if (error !== undefined) return `Bash reported "${error}"`;
-  const reply = findClientError(code, output);
+  const reply = await findClientError(code, output, async () =>
+    ended === undefined ? (await operator.type(printDefinitions)).output : "",
+  );
   return reply === undefined ? undefined : `it printed "${truncate(reply, maxErrorChars)}"`;
 }
 
@@ -49,5 +55,5 @@ export async function runWatched(operator: Operator, step: Step): Promise<Watche
   const result = await operator.typeAndRecord(code, title === "" ? `Line ${line}` : title);
   const isWatched =
     result.ended !== undefined || !/^unwatched$/mu.test((await operator.type("set -E; _watch_failures")).output);
-  return { ...result, failure: explainFailure(step, result), isWatched, parseErrors: parsed.output };
+  return { ...result, failure: await explainFailure(operator, step, result), isWatched, parseErrors: parsed.output };
 }

@@ -119,6 +119,21 @@ it("fails a step whose client prints an error and exits with 0", async () => {
   expect(steps.map(({ failed }) => failed)).toEqual(['it printed "ERR unknown command"', undefined]);
 });
 
+it.each([
+  ["a function", "cache() { redis-cli; }", "cache scann", true],
+  ["a variable", "REDIS='redis-cli -h cache'", "$REDIS scann", true],
+  ["an array", "REDIS=(redis-cli -h cache)", '"${REDIS[@]}" scann', true],
+  ["an alias", "shopt -s expand_aliases; alias r=redis-cli", "r scann", true],
+  ["two functions and a variable", "R=redis-cli; b() { $R; }; a() { b; }; set -eu", "a", true],
+  ["a call with a fallback", "cache() { redis-cli; }", "cache scann || true", false],
+  ["a function with a fallback", "cache() { redis-cli || true; }", "cache scann", false],
+  ["a function that only prints a log", "cache() { redis-cli; }; log() { echo 'ERR old'; }", "log", false],
+])("follows a client's error through %s", async (_, definition, code, isFailure) => {
+  const { steps } = await follow([[`redis-cli() { echo 'ERR unknown command'; }; ${definition}`], [code]]);
+  expect(steps[1]!.output).toContain("ERR ");
+  expect(steps[1]!.failed).toBe(isFailure ? 'it printed "ERR unknown command"' : undefined);
+});
+
 it("reports each block that it can't run, and never runs a manual one", async () => {
   const { steps, recorded } = await follow([
     ["echo first"],
