@@ -28,6 +28,11 @@ export const exceptions: readonly Exception[] = [
     lacks: ["passing"],
     because: "It needs a running PostgreSQL server, and it prints no JSON.",
   },
+  {
+    commands: ["edition test"],
+    lacks: ["passing", "failing"],
+    because: "The recorded release doesn't have it, so there's no result to compare with until the next recording.",
+  },
 ];
 
 /** Lists the commands that lack a passing or a failing case, and the exceptions that aren't needed. */
