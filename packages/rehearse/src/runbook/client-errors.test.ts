@@ -15,6 +15,10 @@ it.each([
   expect(await findError(code, `Before\n${error}\nAfter`)).toBe(error);
 });
 
+it("finds an error that's printed in color", async () => {
+  expect(await findError("psql -f a.sql", "\u001B[31mERROR:  no\u001B[0m")).toBe("ERROR:  no");
+});
+
 it("leaves out the location of an error in a psql script", async () => {
   expect(await findError("psql -f a.sql", "psql:a.sql:3: ERROR:  no")).toBe("ERROR:  no");
 });
@@ -24,6 +28,10 @@ it.each([
   ["psql -c 'SELECT 1'; tail postgres.log", "2027-01-05 10:00:00 UTC [7] ERROR:  deadlock detected"],
   ["psql \\\n  -c 'DROP INDEX a' || true", 'ERROR:  index "a" does not exist'],
   ["# psql may not find it\npsql -c 'DROP INDEX a' || echo gone\nsleep 1", 'ERROR:  index "a" does not exist'],
+  ["if redis-cli -e set a 1; then echo ok; fi", "OOM command not allowed"],
+  ["if false; then :\nelif redis-cli -e set a 1; then echo ok; fi", "OOM command not allowed"],
+  ["while redis-cli -e incr a; do sleep 1; done", "OOM command not allowed"],
+  ["! redis-cli -e set a 1", "OOM command not allowed"],
   ["until redis-cli -e set a 1; do sleep 1; done", "OOM command not allowed"],
 ])("allows %j", async (code, output) => {
   expect(await findError(code, output)).toBeUndefined();

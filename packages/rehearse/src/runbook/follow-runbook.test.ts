@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { whenPrinted } from "../incident.ts";
 import type { Choices } from "../incident.ts";
 import { failover } from "../incidents/failover.ts";
@@ -129,9 +129,18 @@ it.each([
   ["a function with a fallback", "cache() { redis-cli || true; }", "cache scann", false],
   ["a function that only prints a log", "cache() { redis-cli; }; log() { echo 'ERR old'; }", "log", false],
 ])("follows a client's error through %s", async (_, definition, code, isFailure) => {
-  const { steps } = await follow([[`redis-cli() { echo 'ERR unknown command'; }; ${definition}`], [code]]);
+  const { steps, recorded } = await follow([[`redis-cli() { echo 'ERR unknown command'; }; ${definition}`], [code]]);
+  expect(recorded).toHaveLength(2);
   expect(steps[1]!.output).toContain("ERR ");
   expect(steps[1]!.failed).toBe(isFailure ? 'it printed "ERR unknown command"' : undefined);
+});
+
+it("doesn't type in a shell that ended after a client's error", async () => {
+  const type = vi.spyOn(Shell.prototype, "type");
+  onTestFinished(() => type.mockRestore());
+  const code = "redis-cli() { echo 'ERR unknown command'; }; redis-cli scann; exit";
+  await follow([[code]]);
+  expect(type.mock.lastCall?.[0]).toBe(code);
 });
 
 it("reports each block that it can't run, and never runs a manual one", async () => {
