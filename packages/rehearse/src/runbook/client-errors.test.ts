@@ -11,6 +11,18 @@ it.each([
   ["redis-cli ping || true\nredis-cli scann 0", "ERR unknown command 'scann'"],
   ["rm -f lock || true\nredis-cli scann 0", "ERR unknown command 'scann'"],
   [`echo "SELECT ref || name FROM ordrs" | psql`, 'ERROR:  relation "ordrs" does not exist'],
+  ["if [ -f keys ]; then redis-cli scann 0; fi", "ERR unknown command 'scann'"],
+  ['while read -r key; do redis-cli unlnk "$key"; done < keys', "ERR unknown command 'unlnk'"],
+  ["redis-cli scann 0; rm lock || true", "ERR unknown command 'scann'"],
+  ["rm lock || true && redis-cli scann 0", "ERR unknown command 'scann'"],
+  ["redis-cli scann 0 && echo done", "ERR unknown command 'scann'"],
+  ["[ -f done ] || redis-cli scann 0", "ERR unknown command 'scann'"],
+  ["redis-cli scann 0 || echo 'STOP: no keys'", "ERR unknown command 'scann'"],
+  ["${CLI:-redis-cli} scann 0", "ERR unknown command 'scann'"],
+  ["ssh cache <<EOF\nredis-cli scann $cursor\nEOF", "ERR unknown command 'scann'"],
+  ["ssh cache <<'EOF'\nredis-cli scann 0\nEOF", "ERR unknown command 'scann'"],
+  [`ssh db1 "psql -f $file"`, 'ERROR:  relation "ordrs" does not exist'],
+  ["rows=$(psql -f a.sql)", 'ERROR:  relation "ordrs" does not exist'],
 ])("finds the error from %j", async (code, error) => {
   expect(await findError(code, `Before\n${error}\nAfter`)).toBe(error);
 });
@@ -32,6 +44,12 @@ it.each([
   ["if false; then :\nelif redis-cli -e set a 1; then echo ok; fi", "OOM command not allowed"],
   ["while redis-cli -e incr a; do sleep 1; done", "OOM command not allowed"],
   ["! redis-cli -e set a 1", "OOM command not allowed"],
+  ['psql -c "DROP INDEX\n  a" || true', 'ERROR:  index "a" does not exist'],
+  ["psql <<SQL || true\nDROP INDEX a;\nSQL", 'ERROR:  index "a" does not exist'],
+  ["rows=$(psql -c 'TABLE a' || true)", 'ERROR:  relation "a" does not exist'],
+  ["psql -c 'TABLE a' || psql -c 'TABLE b'", 'ERROR:  relation "a" does not exist'],
+  ["tail app.log # redis-cli is next", "ERR max number of clients reached"],
+  ["for i in 1 2; do if redis-cli -e set a 1; then break; fi; done", "OOM command not allowed"],
   ["until redis-cli -e set a 1; do sleep 1; done", "OOM command not allowed"],
 ])("allows %j", async (code, output) => {
   expect(await findError(code, output)).toBeUndefined();

@@ -1,5 +1,7 @@
 // Notices a server's error that its client printed, but didn't turn into an exit status.
 import { stripVTControlCharacters } from "node:util";
+import { forEachChild, parse } from "unbash";
+import type { SyntaxNode } from "unbash";
 
 /** By default, redis-cli exits with 0 after any error reply, and psql does after an error in its input. */
 const clients = [
@@ -11,43 +13,60 @@ const clients = [
   { commands: ["psql"], error: /^(?:psql:\S+ )?(ERROR: {2}.*|(?:error: )?invalid command \\.*)/mu },
 ];
 
-/**
- * A comment, a condition, or a command with a fallback, as in `|| true`. Other uses of `||` don't count, because
- * `|| exit 1` means that the error matters, and SQL joins strings with it.
- */
-const mayFailPattern =
-  /^\s*(?:#|!|(?:if|elif|while|until)\s)|\|\|\s*(?::|(?:true|echo|printf|continue|break|psql|redis-cli|valkey-cli)\b)/u;
+const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break", "psql"]);
 
-/** Whether the code uses one of the names on a line that isn't allowed to fail. */
-function dependsOn(code: string, names: readonly string[]): boolean {
-  return code
-    .split(/(?<!\\)\n/u)
-    .filter((line) => !mayFailPattern.test(line))
-    .some((line) => line.split(/[^\w-]+/u).some((word) => names.includes(word)));
+/** Whether a command after `||` lets the step go on. `|| exit 1` and `|| echo 'STOP: no'` mean that the error matters. */
+const isFallback = (node: SyntaxNode): boolean =>
+  node.type === "Command" &&
+  fallbacks.has(node.name?.value ?? "") &&
+  !node.args.some(({ text }) => text.includes("STOP:"));
+
+/** Lists a node's children, except for conditions, negated commands, and commands with a fallback. */
+function listRequiredChildren(node: SyntaxNode): readonly SyntaxNode[] {
+  if (node.type === "Pipeline" && node.prefixes.some(({ type }) => type === "Negation")) return [];
+  if (node.type === "AndOr") {
+    const last = node.commands.findLastIndex((next, index) => node.operators[index - 1] === "||" && isFallback(next));
+    return node.commands.slice(last + 1);
+  }
+  const children: SyntaxNode[] = [];
+  forEachChild(node, (child) => void children.push(child));
+  return "clause" in node ? children.filter((child) => child !== node.clause) : children;
+}
+
+/** Lists the names in the commands that have to succeed. Arguments count too, as in `ssh db1 'psql -f a.sql'`. */
+function listRequiredNames(node: SyntaxNode): readonly string[] {
+  const children = listRequiredChildren(node);
+  const names = children.flatMap(listRequiredNames);
+  if (node.type === "ParameterExpansion") return [node.parameter, ...names];
+  return children.length === 0 && "text" in node ? (node.text.match(/\w(?:[\w-]|::)*/gu) ?? []) : names;
 }
 
 /** Prints the shell's functions, variables, and aliases, for `findClientError`. */
 export const printDefinitions = "declare -f; declare -p; alias";
 
-const definitionStart = /^(?:([\w-]+) \(\) $|(?:declare -\S+|alias) ([\w-]+)=)/gmu;
+/** Returns the name in `NAME () { … }`, `declare -x NAME=…`, or `alias NAME=…`. */
+function findDefinedName(node: SyntaxNode): string | undefined {
+  if (node.type === "Function") return node.name.value;
+  return node.type === "Command" ? node.args.at(-1)?.text.split("=", 1)[0] : undefined;
+}
 
-/** Adds every name that leads to one of the commands, such as `sql` after `sql() { $PSQL "$@"; }` and `PSQL=psql`. */
-function listCallers(commands: readonly string[], definitions: string): readonly string[] {
-  const starts = [...definitions.matchAll(definitionStart)];
-  const names = [...commands];
+/** Returns the commands and every name that leads to one, such as `sql` after `sql() { $PSQL "$@"; }` and `PSQL=psql`. */
+function findCallers(commands: readonly string[], printed: string): ReadonlySet<string> {
+  const definitions = parse(printed).commands.map(({ command }) => ({
+    name: findDefinedName(command),
+    uses: listRequiredNames(command),
+  }));
+  const callers = new Set(commands);
   // The loop also visits the names that it adds.
-  for (const callee of names) {
-    for (const [index, start] of starts.entries()) {
-      const name = start[1] ?? start[2]!;
-      const body = definitions.slice(start.index, starts[index + 1]?.index);
-      if (!names.includes(name) && dependsOn(body, [callee])) names.push(name);
-    }
+  for (const callee of callers) {
+    for (const { name, uses } of definitions) if (name !== undefined && uses.includes(callee)) callers.add(name);
   }
-  return names;
+  return callers;
 }
 
 /**
- * Returns the first error from a client that the step depends on. A step that only prints a log can have the same lines.
+ * Returns the first error from a client that the step depends on. A step that only prints a log has none, even if the
+ * log contains a server's errors.
  *
  * @param readDefinitions Returns the output of `printDefinitions` in the step's shell.
  */
@@ -59,7 +78,9 @@ export async function findClientError(
   const plain = stripVTControlCharacters(output);
   for (const { commands, error } of clients) {
     const message = error.exec(plain)?.[1];
-    if (message !== undefined && dependsOn(code, listCallers(commands, await readDefinitions()))) return message;
+    if (message === undefined) continue;
+    const callers = findCallers(commands, await readDefinitions());
+    if (listRequiredNames(parse(code)).some((name) => callers.has(name))) return message;
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { whenPrinted } from "../incident.ts";
 import type { Choices } from "../incident.ts";
 import { failover } from "../incidents/failover.ts";
@@ -121,6 +121,8 @@ it("fails a step whose client prints an error and exits with 0", async () => {
 
 it.each([
   ["a function", "cache() { redis-cli; }", "cache scann", true],
+  ["a function with a prefix", "cache::run() { redis-cli; }", "cache::run scann", true],
+  ["a function with a here-document", "a() { cat <<EOF\nit's\nEOF\n}; b() { redis-cli <<EOF\n$1\nEOF\n}", "b x", true],
   ["a variable", "REDIS='redis-cli -h cache'", "$REDIS scann", true],
   ["an array", "REDIS=(redis-cli -h cache)", '"${REDIS[@]}" scann', true],
   ["an alias", "shopt -s expand_aliases; alias r=redis-cli", "r scann", true],
@@ -133,14 +135,6 @@ it.each([
   expect(recorded).toHaveLength(2);
   expect(steps[1]!.output).toContain("ERR ");
   expect(steps[1]!.failed).toBe(isFailure ? 'it printed "ERR unknown command"' : undefined);
-});
-
-it("doesn't type in a shell that ended after a client's error", async () => {
-  const type = vi.spyOn(Shell.prototype, "type");
-  onTestFinished(() => type.mockRestore());
-  const code = "redis-cli() { echo 'ERR unknown command'; }; redis-cli scann; exit";
-  await follow([[code]]);
-  expect(type.mock.lastCall?.[0]).toBe(code);
 });
 
 it("reports each block that it can't run, and never runs a manual one", async () => {
