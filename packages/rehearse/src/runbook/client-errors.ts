@@ -13,7 +13,7 @@ const clients = [
   { commands: ["psql"], error: /^(?:psql:\S+ )?(ERROR: {2}.*|(?:error: )?invalid command \\.*)/mu },
 ];
 
-const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break", "psql"]);
+const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break"]);
 
 /** Whether a command after `||` lets the step go on. `|| exit 1` and `|| echo 'STOP: no'` mean that the error matters. */
 const isFallback = (node: SyntaxNode): boolean =>
@@ -21,15 +21,25 @@ const isFallback = (node: SyntaxNode): boolean =>
   fallbacks.has(node.name?.value ?? "") &&
   !node.args.some(({ text }) => text.includes("STOP:"));
 
+function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
+  const children: SyntaxNode[] = [];
+  forEachChild(node, (child) => void children.push(child));
+  return children;
+}
+
+const listSubstitutions = (node: SyntaxNode): readonly SyntaxNode[] =>
+  node.type === "CommandExpansion" ? [node] : listChildren(node).flatMap(listSubstitutions);
+
 /** Lists a node's children, except for conditions, negated commands, and commands with a fallback. */
 function listRequiredChildren(node: SyntaxNode): readonly SyntaxNode[] {
   if (node.type === "Pipeline" && node.prefixes.some(({ type }) => type === "Negation")) return [];
   if (node.type === "AndOr") {
     const last = node.commands.findLastIndex((next, index) => node.operators[index - 1] === "||" && isFallback(next));
-    return node.commands.slice(last + 1);
+    if (last === -1) return node.commands;
+    // A fallback's message is only text, but a command substitution in it still runs.
+    return [...listSubstitutions(node.commands[last]!), ...node.commands.slice(last + 1)];
   }
-  const children: SyntaxNode[] = [];
-  forEachChild(node, (child) => void children.push(child));
+  const children = listChildren(node);
   return "clause" in node ? children.filter((child) => child !== node.clause) : children;
 }
 
@@ -65,8 +75,8 @@ function findCallers(commands: readonly string[], printed: string): ReadonlySet<
 }
 
 /**
- * Returns the first error from a client that the step depends on. A step that only prints a log has none, even if the
- * log contains a server's errors.
+ * Returns the first server error in a step's output, if one of the step's required commands names that server's client.
+ * Otherwise it returns `undefined`, since the error may come from an optional command, or from a printed log.
  *
  * @param readDefinitions Returns the output of `printDefinitions` in the step's shell.
  */
