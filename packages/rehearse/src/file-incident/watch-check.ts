@@ -9,8 +9,9 @@
  *
  * A statement gets no probe if something else acts on its status, such as `if`, `||`, or a function's caller.
  */
-import { forEachChild, parse } from "unbash";
+import { parse } from "unbash";
 import type { Command, Pipeline, Statement, SyntaxNode, Word } from "unbash";
+import { listChildren } from "../shell-syntax.ts";
 
 interface Context {
   /** Whether something acts on the node's exit status. */
@@ -20,12 +21,6 @@ interface Context {
 }
 
 const used = (context: Context): Context => ({ ...context, isUsed: true });
-
-function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
-  const children: SyntaxNode[] = [];
-  forEachChild(node, (child) => void children.push(child));
-  return children;
-}
 
 /** Returns the name of the last command that a node runs. */
 function findLastName(node: SyntaxNode | undefined): string | undefined {

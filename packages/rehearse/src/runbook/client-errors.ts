@@ -1,7 +1,8 @@
 // Notices a server's error that its client printed, but didn't turn into an exit status.
 import { stripVTControlCharacters } from "node:util";
-import { forEachChild, parse } from "unbash";
+import { parse } from "unbash";
 import type { SyntaxNode } from "unbash";
+import { listChildren } from "../shell-syntax.ts";
 
 /** By default, redis-cli exits with 0 after any error reply, and psql does after an error in its input. */
 const clients = [
@@ -20,12 +21,6 @@ const isFallback = (node: SyntaxNode): boolean =>
   node.type === "Command" &&
   fallbacks.has(node.name?.value ?? "") &&
   !node.args.some(({ text }) => text.includes("STOP:"));
-
-function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
-  const children: SyntaxNode[] = [];
-  forEachChild(node, (child) => void children.push(child));
-  return children;
-}
 
 const listSubstitutions = (node: SyntaxNode): readonly SyntaxNode[] =>
   node.type === "CommandExpansion" ? [node] : listChildren(node).flatMap(listSubstitutions);
