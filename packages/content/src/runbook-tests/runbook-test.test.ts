@@ -1,6 +1,6 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { EditionDir } from "../editions/edition-dir.ts";
 import {
   assemble,
@@ -231,6 +231,22 @@ it.each([{ ran: 5 }, { restored: 2 }])("ignores the impossible record %j", (coun
     problems: [{ problem: expect.stringContaining("isn't valid") as string }],
   });
 });
+
+it.each(["America/Los_Angeles", "Pacific/Auckland"])(
+  "ignores a pass until its date comes in UTC, even in %s",
+  (zone) => {
+    onTestFinished(() => void vi.useRealTimers().unstubAllEnvs());
+    vi.stubEnv("TZ", zone);
+    write(file, record(runbook));
+    vi.setSystemTime("2027-01-04T23:59:59Z");
+    expect(listStatuses()).toEqual({ "pages/unlock": { state: "not passed" } });
+    expect(assemble().warnings.map(({ message }) => message)).toEqual([
+      expect.stringMatching(/^ours\/pages\/unlock\.md:2: The passed line is dated 2027-01-05, which is in the future/u),
+    ]);
+    vi.setSystemTime("2027-01-05T00:00:00Z");
+    expect(listStatuses()).toMatchObject({ "pages/unlock": { state: "passed" } });
+  },
+);
 
 it("gives each published page its status, and reports a name that leads nowhere", () => {
   write(file, record(runbook, { with: "PostgreSQL 15.18, PgBouncer 1.18.0" }));

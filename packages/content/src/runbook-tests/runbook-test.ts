@@ -31,6 +31,7 @@ export interface ValidTest extends TestedPage {
   readonly digest: string;
   /** The number of steps, including the ones that a test skips. */
   readonly steps: number;
+  /** What the `passed:` line claims, which only counts in the state "passed." */
   readonly pass: PassRecord | undefined;
 }
 
@@ -60,12 +61,15 @@ function listKeyLines(text: string): readonly { readonly line: number; readonly 
   });
 }
 
-function readPass(value: unknown, { digest, steps, incident }: Pick<ValidTest, "digest" | "steps" | "incident">) {
-  const pass = parsePass(value);
-  if (pass === undefined) return { state: "not passed", pass } as const;
-  if (pass.of !== digest) return { state: "changed", pass } as const;
-  const isPossible = pass.ran <= steps && pass.restored <= incident.variations;
-  return isPossible ? ({ state: "passed", pass } as const) : ({ state: "not passed", pass: undefined } as const);
+type TestFacts = Pick<ValidTest, "digest" | "steps" | "incident">;
+
+/** Returns the reason that no run can have written a `passed:` line, if there is one. */
+function findPassProblem(pass: PassRecord | undefined, { digest, steps, incident }: TestFacts): string | undefined {
+  if (pass === undefined) return "isn't valid";
+  const today = new Date().toISOString().slice(0, 10);
+  if (pass.on > today) return `is dated ${pass.on}, which is in the future (today is ${today} in UTC)`;
+  if (pass.of !== digest) return undefined;
+  return pass.ran <= steps && pass.restored <= incident.variations ? undefined : "isn't valid";
 }
 
 /** Returns `undefined` if the page doesn't ask for a test. This never runs a block. */
@@ -95,11 +99,11 @@ export function readRunbookTest(dir: EditionDir, file: string, text: string, boo
   const { blocks } = readRunbookPage(text, path);
   const digest = computeTestDigest(blocks, incident.file ?? incident.name);
   const facts = { incident, digest, steps: countSteps(blocks, incident) };
-  const { state, pass } = readPass(test.passed, facts);
+  const pass = parsePass(test.passed);
+  const problem = test.passed === undefined ? undefined : findPassProblem(pass, facts);
   const hint = "Remove it, or run: fieldbook edition test --record";
-  const isUnreadable = test.passed !== undefined && pass === undefined;
-  const problems = isUnreadable
-    ? [new ContentError(location, "The passed line isn't valid, so it's ignored.", hint)]
-    : [];
-  return { file, problems, state, pass, ...facts };
+  const problems =
+    problem === undefined ? [] : [new ContentError(location, `The passed line ${problem}, so it's ignored.`, hint)];
+  if (pass === undefined || problem !== undefined) return { file, problems, state: "not passed", pass, ...facts };
+  return { file, problems, state: pass.of === digest ? "passed" : "changed", pass, ...facts };
 }

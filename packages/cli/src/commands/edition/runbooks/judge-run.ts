@@ -61,9 +61,9 @@ export function judgeRun({ digest, steps }: ValidTest, { json, error }: RunResul
 }
 
 /** Fails a pass whose page claims more than this run did. Anyone can type that line, and only a run can check it. */
-export function checkClaim({ state, pass: claimed }: ValidTest, judgment: Judgment): Judgment {
+export function checkClaim({ digest, pass: claimed }: ValidTest, judgment: Judgment): Judgment {
   const { pass } = judgment;
-  if (state !== "passed" || claimed === undefined || pass === undefined) return judgment;
+  if (claimed?.of !== digest || pass === undefined) return judgment;
   if (claimed.ran <= pass.ran && claimed.restored <= pass.restored && claimed.on <= pass.on) return judgment;
   return { verdict: "failed", message: "Failed. It works, but its passed line claims more than this run did.", pass };
 }

@@ -49,8 +49,9 @@ function updateRecord(dir: EditionDir, file: string, judgment: Judgment): Outcom
 
 /** Compares a result with what the page says, without changing the page. */
 function compareRecord(runbook: SelectedRunbook, judgment: Judgment): Outcome {
-  if (runbook.state !== "passed") return { ...judgment, record: judgment.pass ? "outdated" : "unchanged" };
-  const checked = checkClaim(runbook, judgment);
+  // The page ignores a line that's dated in the future, but would show it once that day came.
+  const checked = runbook.state === "invalid" ? judgment : checkClaim(runbook, judgment);
+  if (runbook.state !== "passed") return { ...checked, record: checked.pass ? "outdated" : "unchanged" };
   const isCurrent = checked.verdict === "passed" && checked.pass!.on < getTestDueDate(runbook.pass!);
   return { ...checked, record: isCurrent ? "unchanged" : "outdated" };
 }
