@@ -19,7 +19,7 @@ it("drops a runbook's pass when any of its incident's files changes", { timeout:
   write("pages/stuck.md", `## Alert\n\nJobs hang.\n\n${blocks.join("\n")}`);
   const [runbook, text] = ["pages/fix.md", "---\ntestedBy: stuck\n---\n\n~~~sh\nfix\n~~~\n"];
   const { digest } = readRunbookTest(new EditionDir(dir), runbook, text, bookDir) as ValidTest;
-  write(runbook, setPass(text, { on: "2027-01-05", ran: 1, restored: 1, of: digest }, runbook));
+  write(runbook, setPass(text, { on: "2027-01-05", skipped: [], restored: 1, of: digest }, runbook));
 
   const url = await startPreview(dir);
   const pollPage = () => expect.poll(async () => (await fetch(`${url}/pages/fix/`)).text(), { timeout: 60_000 });

@@ -13,7 +13,7 @@ it("prints the status of a tested chapter and a tested answer", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-printed-status-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const { digest } = readRunbookTest(new EditionDir(dir), "a.md", runbook, join(sourceDir, "book")) as ValidTest;
-  const record = (on: string): string => setPass(runbook, { on, ran: 1, restored: 1, of: digest }, "a.md");
+  const record = (on: string): string => setPass(runbook, { on, skipped: [2], restored: 1, of: digest }, "a.md");
   const files = {
     "edition.yaml": "title: Ours\nowner: Us\nbase: fieldbook\npages: [{ add: operate/memory, why: Ours. }]\n",
     "pages/operate/memory.md": record("2027-01-04"),

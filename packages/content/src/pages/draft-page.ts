@@ -171,7 +171,7 @@ export class PageReader {
     const test = readRunbookTest(dir, file, original, this.#bookDir);
     if (test !== undefined) {
       this.tests.set(source.path, test);
-      rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node), node] : [node]));
+      rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));
     }
     this.warnings.push(...(test?.problems ?? []));
     return { tree, context, frontMatter, facts, original, visible: visible.text };

@@ -3,7 +3,7 @@ export type TestStatus =
   | { readonly state: "invalid" | "not passed" | "changed" }
   | {
       readonly state: "passed";
-      /** The fields of the `passed:` line that readers see. */
+      /** What readers see of the `passed:` line. `ran` is a number of steps. */
       readonly pass: { readonly on: string; readonly ran: number; readonly restored: number; readonly with?: string };
       readonly steps: number;
       readonly variations: number;

@@ -2,8 +2,8 @@ import { keyedRandom } from "@fieldbook/kernel";
 import { expect, it } from "vitest";
 import { formatPassLine, setPass } from "./pass-record.ts";
 
-const pass = { on: "2027-01-05", ran: 2, restored: 1, with: "PostgreSQL 15.18", of: "3f9c0a1be27d4c55" };
-const line = "passed: { on: 2027-01-05, ran: 2, restored: 1, with: PostgreSQL 15.18, of: 3f9c0a1be27d4c55 }";
+const pass = { on: "2027-01-05", skipped: [2, 4], restored: 1, with: "PostgreSQL 15.18", of: "3f9c0a1be27d4c55" };
+const line = "passed: { on: 2027-01-05, skipped: [2, 4], restored: 1, with: PostgreSQL 15.18, of: 3f9c0a1be27d4c55 }";
 const page = (yaml: string): string => `---\n${yaml}\n---\n\npassed: in the text\n\n---\npassed: too\n---\n`;
 
 it("adds the line below testedBy", () => {
@@ -16,7 +16,7 @@ it.each([
   "passed: { on: 2020-01-01 }",
   "passed:\n  {\n    on: 2020-01-01,\n  }",
   "passed: {\n  on: 2020-01-01\n}",
-  "passed:\n  on: 2020-01-01\n\n  ran: 1",
+  "passed:\n  on: 2020-01-01\n\n  restored: 1",
   '"passed" : yes',
   "passed: 1\npassed: 2",
 ])("replaces or removes %j, and nothing else", (old) => {

@@ -8,15 +8,15 @@ import { PageSource } from "../pages/page-source.ts";
 import { entryStart } from "../pages/repair-yaml.ts";
 import { dateSchema } from "../yaml-data.ts";
 
-const countSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
+const positiveSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 const passSchema = v.object({
   /** YYYY-MM-DD, in UTC. */
   on: dateSchema,
-  /** The number of steps that ran in at least one variation. */
-  ran: countSchema,
+  /** The steps that didn't run in any variation, numbered from 1. Unlike their lines, these survive edits to the prose. */
+  skipped: v.array(positiveSchema),
   /** The number of variations in which service was restored. In the others, the runbook stopped safely. */
-  restored: v.pipe(countSchema, v.minValue(1)),
+  restored: positiveSchema,
   /** The servers' versions, such as "PostgreSQL 15.18". */
   with: v.optional(v.string()),
   /** The digest of the steps and the incident. */
@@ -37,9 +37,11 @@ export const passLifetimeDays = 90;
 /** Returns the day when a runbook has to be tested again. */
 export const getTestDueDate = ({ on }: PassRecord): string => addDays(on, passLifetimeDays);
 
-export function formatPassLine({ on, ran, restored, with: versions, of }: PassRecord): string {
+export function formatPassLine({ on, skipped, restored, with: versions, of }: PassRecord): string {
   const options = { collectionStyle: "flow", lineWidth: 0, doubleQuotedAsJSON: true } as const;
-  return `passed: ${stringify({ on, ran, restored, with: versions, of }, options).trim()}`;
+  const rest = stringify({ restored, with: versions, of }, options).trim().slice("{ ".length);
+  // The library would pad the list's brackets, which Prettier would then undo.
+  return `passed: { on: ${on}, skipped: [${skipped.join(", ")}], ${rest}`;
 }
 
 const frontMatterPattern = /^(\uFEFF?---[ \t]*(\r\n?|\n))([^]*?)(?<=[\r\n])(?=---[ \t]*(?:[\r\n]|$))/;

@@ -17,9 +17,10 @@ function toStatus(test: RunbookTest, isPatched: boolean, notices: string[]): Tes
     );
     return { state: "changed" };
   }
-  const pass = { ...test.pass!, with: test.pass!.with && toSingleLine(test.pass!.with) };
-  const due = getTestDueDate(pass);
-  return { state: "passed", pass, steps: test.steps, variations: test.incident.variations, due };
+  const { on, skipped, restored, with: versions } = test.pass!;
+  const steps = test.steps.length;
+  const pass = { on, ran: steps - skipped.length, restored, with: versions && toSingleLine(versions) };
+  return { state: "passed", pass, steps, variations: test.incident.variations, due: getTestDueDate(test.pass!) };
 }
 
 /** A hidden block is no longer in any section, so one that another edition hid later may have been in this answer. */

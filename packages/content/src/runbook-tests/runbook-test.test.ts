@@ -74,7 +74,7 @@ const read = (text: string): RunbookTest | undefined =>
 
 function record(text: string, counts = {}): string {
   const { digest } = read(text) as ValidTest;
-  return setPass(text, { on: "2027-01-05", ran: 2, restored: 1, of: digest, ...counts }, file);
+  return setPass(text, { on: "2027-01-05", skipped: [3, 4], restored: 1, of: digest, ...counts }, file);
 }
 
 function listStatuses(dir?: string): Record<string, TestStatus> {
@@ -90,14 +90,14 @@ beforeEach(() => {
 });
 
 it("counts the steps that a test skips, but not data", () => {
-  expect(read(runbook)).toMatchObject({ state: "not passed", steps: 4, problems: [] });
+  expect(read(runbook)).toMatchObject({ state: "not passed", steps: { length: 4 }, problems: [] });
   expect(read(record(runbook))).toMatchObject({ state: "passed", problems: [] });
 });
 
 it("doesn't count an incident's own blocks as steps", () => {
   const text = `---\ntestedBy: unlock\n---\n${incident}\n## Fix\n\n~~~sh\nunlock\n~~~\n`;
   write(file, text);
-  expect(read(text)).toMatchObject({ steps: 1 });
+  expect(read(text)).toMatchObject({ steps: { length: 1 } });
 });
 
 it.each([
@@ -224,13 +224,16 @@ it("ignores a page that only mentions the key", () => {
   expect(read("---\npassed: true\n---\n\ntestedBy: redis-full\n")).toBeUndefined();
 });
 
-it.each([{ ran: 5 }, { restored: 2 }])("ignores the impossible record %j", (counts) => {
-  const test = read(record(runbook, counts));
-  expect(test).toMatchObject({
-    state: "not passed",
-    problems: [{ problem: expect.stringContaining("isn't valid") as string }],
-  });
-});
+it.each([{ skipped: [3] }, { skipped: [3, 4, 5] }, { skipped: [3, 3, 4] }, { restored: 2 }])(
+  "ignores the impossible record %j",
+  (counts) => {
+    const test = read(record(runbook, counts));
+    expect(test).toMatchObject({
+      state: "not passed",
+      problems: [{ problem: expect.stringContaining("isn't valid") as string }],
+    });
+  },
+);
 
 it.each(["America/Los_Angeles", "Pacific/Auckland"])(
   "ignores a pass until its date comes in UTC, even in %s",
@@ -247,6 +250,21 @@ it.each(["America/Los_Angeles", "Pacific/Auckland"])(
     expect(listStatuses()).toMatchObject({ "pages/unlock": { state: "passed" } });
   },
 );
+
+it("labels the steps that a pass skipped, wherever the prose moves them, until the steps change", () => {
+  const listLabeled = (text: string): readonly (string | undefined)[] => {
+    write(file, text);
+    const { blocks } = assemble().pages.find(({ id }) => id === "pages/unlock")!;
+    const page = blocks.map((block) => block.text).join("\n");
+    return [...page.matchAll(/Not tested\.\s*(.*)/gu)].map(([, code]) => code);
+  };
+  const recorded = record(runbook, { skipped: [2, 3, 4] });
+  expect(listLabeled(recorded)).toEqual(["unlock", "tell-support", "up"]);
+  expect(listStatuses()).toMatchObject({ "pages/unlock": { pass: { ran: 1 }, steps: 4 } });
+  const moved = recorded.replace("Find the lock first.", "<!--\nA note.\n-->\n\nStay calm.\n\n## Start here");
+  expect(listLabeled(moved)).toEqual(["unlock", "tell-support", "up"]);
+  expect(listLabeled(recorded.replace("$ find-lock", "$ find-locks"))).toEqual(["tell-support", "up"]);
+});
 
 it("gives each published page its status, and reports a name that leads nowhere", () => {
   write(file, record(runbook, { with: "PostgreSQL 15.18, PgBouncer 1.18.0" }));

@@ -1,4 +1,5 @@
 /** Reads the test that a runbook declares with `testedBy`, and decides whether its recorded pass still counts. */
+import { isDeepStrictEqual } from "node:util";
 import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { readRunbookPage } from "../extract/runbook-page.ts";
@@ -24,13 +25,18 @@ interface InvalidTest extends TestedPage {
   readonly state: "invalid";
 }
 
+interface TestStep {
+  readonly line: number;
+  /** Whether a person has to run it, so that every test skips it. */
+  readonly isManual: boolean;
+}
+
 export interface ValidTest extends TestedPage {
   /** With "changed," the recorded pass was for other steps or another version of the incident. */
   readonly state: "not passed" | "changed" | "passed";
   readonly incident: TestIncident;
   readonly digest: string;
-  /** The number of steps, including the ones that a test skips. */
-  readonly steps: number;
+  readonly steps: readonly TestStep[];
   /** What the `passed:` line claims, which only counts in the state "passed." */
   readonly pass: PassRecord | undefined;
 }
@@ -40,10 +46,12 @@ export type RunbookTest = InvalidTest | ValidTest;
 /** Whether a block is a step that a test skips, because it's marked `manual` or is a query for another tool. */
 export const isSkippedStep = (block: RunbookStep): boolean => block.mark === "manual" || isQueryBlock(block);
 
-function countSteps(blocks: readonly RunbookStep[], { file }: TestIncident): number {
+function listSteps(blocks: readonly RunbookStep[], { file }: TestIncident): readonly TestStep[] {
   // A postmortem can hold both the fault and its fix.
   const ownBlocks = blocks.filter(({ isFault }) => isFault !== true || file === undefined);
-  return ownBlocks.filter((block) => block.kind === "step" || block.kind === "other" || isSkippedStep(block)).length;
+  return ownBlocks
+    .filter((block) => block.kind === "step" || block.kind === "other" || isSkippedStep(block))
+    .map((block) => ({ line: block.line, isManual: isSkippedStep(block) }));
 }
 
 /** Anything that looks like front matter, even if it's TOML or comes after a license comment. */
@@ -69,7 +77,11 @@ function findPassProblem(pass: PassRecord | undefined, { digest, steps, incident
   const today = new Date().toISOString().slice(0, 10);
   if (pass.on > today) return `is dated ${pass.on}, which is in the future (today is ${today} in UTC)`;
   if (pass.of !== digest) return undefined;
-  return pass.ran <= steps && pass.restored <= incident.variations ? undefined : "isn't valid";
+  // The list has to have every manual step, and only real steps, each once and in order.
+  const skipped = steps.flatMap(({ isManual }, index) =>
+    isManual || pass.skipped.includes(index + 1) ? index + 1 : [],
+  );
+  return isDeepStrictEqual(pass.skipped, skipped) && pass.restored <= incident.variations ? undefined : "isn't valid";
 }
 
 /** Returns `undefined` if the page doesn't ask for a test. This never runs a block. */
@@ -98,7 +110,7 @@ export function readRunbookTest(dir: EditionDir, file: string, text: string, boo
   }
   const { blocks } = readRunbookPage(text, path);
   const digest = computeTestDigest(blocks, incident.file ?? incident.name);
-  const facts = { incident, digest, steps: countSteps(blocks, incident) };
+  const facts = { incident, digest, steps: listSteps(blocks, incident) };
   const pass = parsePass(test.passed);
   const problem = test.passed === undefined ? undefined : findPassProblem(pass, facts);
   const hint = "Remove it, or run: fieldbook edition test --record";

@@ -28,7 +28,7 @@ function write(file: string, text: string): void {
 
 function writePassed(file: string, text: string, versions?: string): void {
   const { digest } = readRunbookTest(new EditionDir(dir), file, text, bookDir) as ValidTest;
-  write(file, setPass(text, { on: "2027-01-05", ran: 2, restored: 1, with: versions, of: digest }, file));
+  write(file, setPass(text, { on: "2027-01-05", skipped: [2, 3], restored: 1, with: versions, of: digest }, file));
 }
 
 const incident = "---\ndraft: true\n---\n\n## Alert\n\nCheckout hangs.\n\n~~~sh fault\nlock\n~~~\n";
@@ -55,7 +55,7 @@ a: b
 ~~~
 `;
 const runbook = (testedBy = "locked"): string => `---\ntestedBy: ${testedBy}\n---\n\n${steps}`;
-const passed = "Passed in the sandbox on January 5, 2027. 2 of 3 steps run.";
+const passed = "Passed in the sandbox on January 5, 2027. 1 of 3 steps run.";
 const redis = "answers/redis-is-out-of-memory-what-do-i-do-now";
 const disk = "answers/the-database-s-disk-is-full-what-do-i-do-now";
 
@@ -103,7 +103,7 @@ it("shows a pass everywhere, until only the incident changes", { timeout: 120_00
     expect(html, id).toContain('<time datetime="2027-04-05" data-test-due>');
     expect(html, id).not.toMatch(/No automated test|Rehearsed with|Restored service/);
     expect(markdown, id).toContain(`**Test status:** ${passed}`);
-    expect([countLabels(html), countLabels(markdown)], id).toEqual([1, 1]);
+    expect([countLabels(html), countLabels(markdown)], id).toEqual([2, 2]);
     expect(search, id).toEqual([expect.stringContaining(passed)]);
     expect(others.filter(Boolean), id).toEqual([]);
   }

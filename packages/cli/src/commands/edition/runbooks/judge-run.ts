@@ -30,11 +30,12 @@ const reportSchema = v.object({
 type Report = v.InferOutput<typeof reportSchema>;
 
 /** A step counts if it ran in any variation, unless `may-fail` excused commands that couldn't run. */
-function countStepsRun({ runs }: Report): number {
-  const steps = runs.flatMap((run) => run.steps);
-  const ran = steps.filter(({ output, excused }) => output !== undefined && excused === undefined);
-  return new Set(ran.map(({ line }) => line)).size;
-}
+const hasRun = (line: number, { runs }: Report): boolean =>
+  runs.some(({ steps }) => {
+    // HTML can have several blocks on one line, and then they all have to run.
+    const results = steps.filter((step) => step.line === line);
+    return results.length > 0 && results.every(({ output, excused }) => output !== undefined && excused === undefined);
+  });
 
 function describeProblems({ verdict, runs, reason }: Report): string {
   const count = runs.filter((run) => run.verdict === verdict).length;
@@ -51,19 +52,21 @@ export function judgeRun({ digest, steps }: ValidTest, { json, error }: RunResul
   if (verdict !== "passed") return { verdict, message: describeProblems(report) };
   const pass = {
     on: today,
-    ran: countStepsRun(report),
+    skipped: steps.flatMap(({ line, isManual }, index) => (isManual || !hasRun(line, report) ? index + 1 : [])),
     restored: runs.filter(({ outcome }) => outcome === "restored").length,
     with: [...new Set(runs.flatMap(({ versions }) => versions))].join(", ") || undefined,
     of: digest,
   };
   const variations = runs.length > 1 ? ` Restored service in ${pass.restored} of ${runs.length} variations.` : "";
-  return { verdict, message: `Passed. ${pass.ran} of ${pluralize(steps, "step")} run.${variations}`, pass };
+  const ran = steps.length - pass.skipped.length;
+  return { verdict, message: `Passed. ${ran} of ${pluralize(steps.length, "step")} run.${variations}`, pass };
 }
 
 /** Fails a pass whose page claims more than this run did. Anyone can type that line, and only a run can check it. */
 export function checkClaim({ digest, pass: claimed }: ValidTest, judgment: Judgment): Judgment {
   const { pass } = judgment;
   if (claimed?.of !== digest || pass === undefined) return judgment;
-  if (claimed.ran <= pass.ran && claimed.restored <= pass.restored && claimed.on <= pass.on) return judgment;
+  const hidesStep = pass.skipped.some((step) => !claimed.skipped.includes(step));
+  if (!hidesStep && claimed.restored <= pass.restored && claimed.on <= pass.on) return judgment;
   return { verdict: "failed", message: "Failed. It works, but its passed line claims more than this run did.", pass };
 }

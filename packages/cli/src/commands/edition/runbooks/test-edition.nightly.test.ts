@@ -21,7 +21,7 @@ it.skipIf(!canRun)(
     const first = await runFieldbook("edition", "test", dir, "--record");
     expect([first.code, first.out]).toEqual([0, expect.stringContaining("Passed. 1 of 3 steps run.")]);
     const recorded = readFileSync(file, "utf8");
-    expect(recorded).toMatch(/^passed: \{ on: [\d-]+, ran: 1, restored: 1, with: "?PostgreSQL/mu);
+    expect(recorded).toMatch(/^passed: \{ on: [\d-]+, skipped: \[2, 3\], restored: 1, with: "?PostgreSQL/mu);
     writeTempFile("pages/job.md", recorded.replace("sh may-fail", "sh"));
     const { out } = await runFieldbook("edition", "test", dir, "--json");
     expect(JSON.parse(out)).toMatchObject({

@@ -25,7 +25,9 @@ function createEdition(files: Readonly<Record<string, string | Buffer>> = {}) {
 }
 
 const ran = (line: number) => ({ line, output: "" });
-const restored = { verdict: "passed", outcome: "restored", versions: ["Redis 7.0"], steps: [ran(7), ran(11)] };
+/** The stand-in can't read the runbook, so it reports each step twice: on its line, and where `passed:` moves it. */
+const bothSteps = [ran(7), ran(8), ran(11), ran(12)];
+const restored = { verdict: "passed", outcome: "restored", versions: ["Redis 7.0"], steps: bothSteps };
 const toResult = (verdict: string, runs: readonly object[], reason?: string) => ({
   code: 0,
   json: { verdict, runs, reason },
@@ -51,7 +53,7 @@ it("runs every variation, and prints the line without changing the page", async 
   });
   expect(out).toContain("Testing 1 of 1: pages/ops/memory.md against redis-full\n");
   expect(out).toContain("Passed. 2 of 3 steps run. Restored service in 1 of 2 variations.");
-  expect(out).toMatch(/^ +passed: \{ on: [\d-]+, ran: 2, restored: 1, with: Redis 7\.0, of: /mu);
+  expect(out).toMatch(/^ +passed: \{ on: [\d-]+, skipped: \[3\], restored: 1, with: Redis 7\.0, of: /mu);
   expect(read()).toBe(runbook);
 });
 
@@ -108,7 +110,7 @@ it.each([
 });
 
 it.each([
-  ["ran: 2", "ran: 3"],
+  ["skipped: [3]", "skipped: []"],
   ["restored: 1", "restored: 2"],
   [/on: \d+/u, "on: 2999"],
 ])("fails a line that was edited from %s to %s, and corrects it with --record", async (before, after) => {
@@ -133,10 +135,26 @@ it("offers a new line for a pass that's due", async () => {
   });
 });
 
-it("doesn't count a step that was skipped, or whose commands were missing", async () => {
-  const results = [ran(7), { line: 9, needs: ["NEW"] }, { ...ran(11), excused: "kubectl wasn't found" }];
-  const { out } = await runTest(toResult("passed", [{ ...restored, steps: results }]), [createEdition().dir]);
-  expect(out).toContain("1 of 3 steps run.");
+it.each([
+  ["was skipped for a variable", { line: 11, needs: ["NEW"] }],
+  ["had a missing command", { ...ran(11), excused: "kubectl wasn't found" }],
+])("records a step that %s, and fails a line that names another step instead", async (_, step) => {
+  const result = toResult("passed", [{ ...restored, steps: [ran(7), step] }]);
+  const { dir, read, write } = createEdition();
+  expect((await runTest(result, [dir, "--record"])).out).toContain("1 of 3 steps run.");
+  expect(read()).toContain("skipped: [2, 3]");
+  // The new line has moved the steps down.
+  const later = toResult("passed", [{ ...restored, steps: [ran(8), { ...step, line: 12 }] }]);
+  expect((await runTest(later, [dir])).code).toBe(0);
+  write("pages/ops/memory.md", read().replace("[2, 3]", "[1, 3]"));
+  expect((await runTest(later, [dir])).code).toBe(1);
+});
+
+it("doesn't count a skipped step because another one on its line ran", async () => {
+  const block = '<pre><code class="language-sh">fix</code></pre>';
+  const { dir } = createEdition({ "pages/ops/memory.md": `---\ntestedBy: redis-full\n---\n${block}${block}\n` });
+  const result = toResult("passed", [{ ...restored, steps: [ran(4), { line: 4, needs: ["NEW"] }] }]);
+  expect((await runTest(result, [dir])).out).toContain("skipped: [1, 2]");
 });
 
 it("has no verdict if one runbook can't be tested, and still runs the others", async () => {
