@@ -4,6 +4,7 @@ export { groupHits } from "./company-rank.ts";
 export { findExcerpt } from "./excerpt.ts";
 export type { ExcerptPart } from "./excerpt.ts";
 export { formatAnnotation, formatHeadingNotes } from "./heading-notes.ts";
+export { addOverdueNote } from "./overdue-test.ts";
 export { SectionIndex } from "./section-index.ts";
 export type { StoredSections } from "./section-index.ts";
 export { findOverrides, putMatchesFirst } from "./overrides.ts";

@@ -24,6 +24,8 @@ interface SectionName {
   readonly isEmergency?: true;
   /** Whether an edition's runbook has passed its test, in a few sentences. Each of its sections has it. */
   readonly testStatus?: string;
+  /** The day when a runbook that passed has to be tested again, as YYYY-MM-DD. */
+  readonly testDue?: string;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -86,6 +88,13 @@ function joinSubsections(sections: readonly Pick<Section, "depth" | "markdown">[
     .join("");
 }
 
+function readTest(markdown: string): Pick<SectionName, "testStatus" | "testDue"> | undefined {
+  const prose = markdown.includes("<!-- Test: ") ? removeCodeBlocks(markdown) : "";
+  const [testStatus] = readAnnotations(prose, "Test");
+  const [testDue] = readAnnotations(prose, "TestDue");
+  return testStatus === undefined ? undefined : { testStatus, ...(testDue !== undefined && { testDue }) };
+}
+
 /** Splits a chapter or manual at its headings. Joining the sections gives the page back. */
 export function splitMarkdown(page: string, markdown: string): readonly Section[] {
   const takeAnchor = createAnchors(page);
@@ -111,23 +120,21 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
   const isDemoted = demotedStatus.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
   let isEmergency = false;
-  const readTest = (text: string): string | undefined =>
-    readAnnotations(text.includes("<!-- Test: ") ? removeCodeBlocks(text) : "", "Test")[0];
   const pageTest = readTest(intro.markdown);
-  let testStatus = pageTest;
+  let test = pageTest;
   return sections.map((section, index) => {
     const notes = readHeadingNotes(section.markdown);
     const id = section === intro ? page : `${page}#${takeAnchor(section.heading, notes.id)}`;
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     if (section.depth <= 3) isEmergency = notes.isEmergency;
-    if (section.depth <= 3) testStatus = readTest(section.markdown) ?? pageTest;
+    if (section.depth <= 3) test = readTest(section.markdown) ?? pageTest;
     // A site's pages may have no notes, and then only its position marks an answer.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
       ? { company: author, ...(isDemoted && { isDemoted }) }
       : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
     const answer = isAnswer && { isAnswer, ...(source && { subsections: joinSubsections(sections, index) }) };
-    const marks = { ...(isEmergency && { isEmergency }), ...(testStatus !== undefined && { testStatus }) };
+    const marks = { ...(isEmergency && { isEmergency }), ...test };
     return { id, ...section, title: intro.heading, ...answer, ...source, ...marks };
   });
 }
@@ -189,7 +196,7 @@ export const removeAnnotations = (markdown: string, showsAttribution = false): s
     .map(({ markdown: text, code }) =>
       code === undefined
         ? removeHeadingNotes(text)
-            .replaceAll(/^<!-- (?:Question|Renamed|Search|Test): .* -->\r?\n/gm, "")
+            .replaceAll(/^<!-- (?:Question|Renamed|Search|Test|TestDue): .* -->\r?\n/gm, "")
             .replaceAll(attributionComment, (comment) => (showsAttribution ? toParagraph(comment) : ""))
         : text,
     )
@@ -265,7 +272,7 @@ export function toSearchEntry(section: Section): SearchEntry {
     heading,
     ...(company !== undefined && { company, isOverride, isDemoted }),
     ...(isEmergency && { isEmergency }),
-    ...(section.testStatus !== undefined && { testStatus: section.testStatus }),
+    ...(section.testStatus !== undefined && { testStatus: section.testStatus, testDue: section.testDue }),
     text: toPlainText(joinWrappedLines(flattenQuotes(body.replaceAll(editionMarks, "")))),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

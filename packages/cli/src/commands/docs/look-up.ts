@@ -1,4 +1,5 @@
 import {
+  addOverdueNote,
   findOverrides,
   findRenamedId,
   getPageId,
@@ -173,6 +174,9 @@ function describeOverrides({ pages }: Docs, page: string, sections: readonly Sec
   return [...quotes, ...describeOtherOverrides(overrides.slice(maxQuotedOverrides))];
 }
 
+const markOverdueTest = ({ markdown, testDue }: Section): string =>
+  markdown.replace(/^\*\*Test status:.*(?=\r?\n<!-- Test: )/m, (line) => addOverdueNote(line, testDue));
+
 /**
  * Returns a page, or a section with its subsections.
  *
@@ -180,7 +184,7 @@ function describeOverrides({ pages }: Docs, page: string, sections: readonly Sec
  */
 export function readSection(docs: Docs, id: string, showsAttribution = false): string {
   const { intro, sections } = findSections(docs, id);
-  const text = removeAnnotations(sections.map((section) => section.markdown).join(""), showsAttribution).trimEnd();
+  const text = removeAnnotations(sections.map(markOverdueTest).join(""), showsAttribution).trimEnd();
   // These notes apply to the whole page, so a section needs them too.
   const pageNotes =
     removeCodeBlocks(intro.markdown).match(/^\*\*(?:Review status|Written by|Accepted decision|Edition page):.*/gm) ??
@@ -191,11 +195,11 @@ export function readSection(docs: Docs, id: string, showsAttribution = false): s
   const notes = needsLabel
     ? pageNotes.map((note) => note.replace(/^\*\*Review status:\*\*/, "$& (the handbook's text only)"))
     : pageNotes;
-  const { testStatus } = sections[0]!;
+  const { testStatus, testDue } = sections[0]!;
   const needsTest = testStatus !== undefined && !/^\*\*Test status:/m.test(removeCodeBlocks(sections[0]!.markdown));
   return [
     text,
-    ...(needsTest ? [`**Test status:** ${testStatus}`] : []),
+    ...(needsTest ? [`**Test status:** ${addOverdueNote(testStatus, testDue)}`] : []),
     ...describeOverrides(docs, intro.id, sections),
     ...(sections[0] === intro ? [] : notes),
     ...(needsLabel ? [`**Includes text from:** ${company}`] : []),

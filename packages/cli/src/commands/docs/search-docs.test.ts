@@ -1,5 +1,5 @@
 import { formatFormerId, triageAnswerId } from "@fieldbook/content/browser";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { readSection } from "./look-up.ts";
 import { searchDocs } from "./search-docs.ts";
 
@@ -154,4 +154,20 @@ it("doesn't report no close match when the exact match is the second result", ()
   const { json, text } = searchDocs(docs, "zanzibarctl flush");
   expect(json.results.map(({ id }) => id)).toEqual(["a/reversed", "a/exact"]);
   expect(text).not.toContain("No close match");
+});
+
+it.each([
+  ["2027-04-05T23:59:59Z", "Due by April 5."],
+  ["2027-04-06T00:00:00Z", "Due by April 5 (overdue by 1 day)."],
+  ["2027-04-15T12:00:00Z", "Due by April 5 (overdue by 10 days)."],
+])("at %s, gives a runbook's test status as %j", (now, status) => {
+  onTestFinished(() => void vi.useRealTimers());
+  vi.setSystemTime(now);
+  const notes = "**Test status:** Due by April 5.\n<!-- Test: Due by April 5. -->\n<!-- TestDue: 2027-04-05 -->";
+  const docs = createDocs({ "pages/unlock": `# Unlock\n\n${notes}\n\n## Steps\n\nEnd the session.\n` });
+  const { json, text } = searchDocs(docs, "session");
+  expect(json.results).toMatchObject([{ testStatus: status }]);
+  expect(text).toContain(status);
+  for (const id of ["pages/unlock", "pages/unlock#steps"])
+    expect(readSection(docs, id).match(/.*Due.*/g)).toEqual([`**Test status:** ${status}`]);
 });

@@ -1,5 +1,12 @@
 /** Answers a question with the best sections, as text and as JSON. */
-import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch, putMatchesFirst } from "@fieldbook/content/browser";
+import {
+  addOverdueNote,
+  findExcerpt,
+  formatSectionTitle,
+  groupHits,
+  isWeakMatch,
+  putMatchesFirst,
+} from "@fieldbook/content/browser";
 import type { SearchEntry, SearchHit } from "@fieldbook/content/browser";
 import { describeOtherOverrides, listEmergencies, maxQuotedOverrides, offerTriage } from "./look-up.ts";
 import { openSearch } from "./open-search.ts";
@@ -24,7 +31,8 @@ export const addLabel = (title: string, company: string | undefined): string =>
   company === undefined ? title : `[${company}] ${title}`;
 
 function toResult(entry: SearchEntry, text: string): Result {
-  const { id, heading, warning, company, testStatus } = entry;
+  const { id, heading, warning, company } = entry;
+  const testStatus = entry.testStatus && addOverdueNote(entry.testStatus, entry.testDue);
   // A program that only reads the excerpt needs the warning too.
   const excerpt = warning === undefined ? text : `${text}\n${warning}`;
   return { id, title: formatSectionTitle(entry), heading, company, excerpt, testStatus };

@@ -185,3 +185,13 @@ it("shows who an emergency is for, and none of its instructions", async () => {
     Sizing: ["C", advice.lead, advice.warning],
   });
 });
+
+it("says that a runbook's test is overdue, whether its text or a keyword matches", async () => {
+  const search = await createSiteSearch({
+    handbook: [{ ...answer, testStatus: "Due by 2020.", testDue: "2020-01-01" }],
+    others: [],
+    keywords: [{ typed: ["quorum"], title: "Quorum", url: "/a/b/#c", description: "" }],
+  });
+  for (const query of ["wait", "quorum"])
+    expect(search(query).results[0]?.testStatus).toMatch(/^Due by 2020 \(overdue by \d+ days\)\.$/);
+});

@@ -87,7 +87,7 @@ async function build() {
     const own = entries.filter((entry) => answer === undefined || answer.anchors.has(entry.id.split("#")[1]!));
     const toStatuses = (list: typeof entries) => [...new Set(list.map(({ testStatus }) => testStatus))];
     const others = toStatuses(entries.filter((entry) => !own.includes(entry)));
-    return { html: [page].flat()[0]!.html, markdown: markdown.get(source)!, search: toStatuses(own), others };
+    return { html: [page].flat()[0]!.html, markdown: markdown.get(source)!, search: toStatuses(own), others, own };
   };
   return { book, render };
 }
@@ -98,13 +98,14 @@ it("shows a pass everywhere, until only the incident changes", { timeout: 120_00
   const ids = ["pages/unlock", "operate/unlock", redis];
   const before = await build();
   for (const id of ids) {
-    const { html, markdown, search, others } = await before.render(id);
+    const { html, markdown, search, others, own } = await before.render(id);
     expect(html, id).toContain(passed);
     expect(html, id).toContain('<time datetime="2027-04-05" data-test-due>');
     expect(html, id).not.toMatch(/No automated test|Rehearsed with|Restored service/);
     expect(markdown, id).toContain(`**Test status:** ${passed}`);
     expect([countLabels(html), countLabels(markdown)], id).toEqual([2, 2]);
     expect(search, id).toEqual([expect.stringContaining(passed)]);
+    expect(new Set(own.map(({ testDue }) => testDue)), id).toEqual(new Set(["2027-04-05"]));
     expect(others.filter(Boolean), id).toEqual([]);
   }
   expect(buildLifecycleFiles(before.book, undefined)["due.ics"]).toContain("UID:test-pages-unlock-2027-04-05");

@@ -45,11 +45,15 @@ export function renderOwnTest(chapter: Chapter, headingId?: string): string {
   return `<p class="test-status" data-state="${status.state}" lang="${uiText.tag}">${html}</p>`;
 }
 
-/** Like `renderOwnTest`, but as Markdown. The comment puts the status in search results. */
+/** Like `renderOwnTest`, but as Markdown. The comments put the status in search results. */
 export function formatOwnTest(chapter: Chapter, headingId?: string): string {
   const status = findTestStatus(chapter, headingId);
   if (status === undefined) return "";
-  return `**Test status:** ${describeTest(status, escapeMarkdown)}\n${formatAnnotation("Test", describeTest(status))}`;
+  return [
+    `**Test status:** ${describeTest(status, escapeMarkdown)}`,
+    formatAnnotation("Test", describeTest(status)),
+    ...(status.state === "passed" ? [formatAnnotation("TestDue", status.due)] : []),
+  ].join("\n");
 }
 
 function getTestName(block: Block): string | undefined {
