@@ -17,6 +17,8 @@ export interface TestIncident {
   readonly variations: number;
   /** Absent for a stock incident. Its `path` is relative to the edition's directory. */
   readonly file?: IncidentFile;
+  /** That file's path for messages, which starts with its edition's name. */
+  readonly pagePath?: string;
 }
 
 const toName = (file: string): string => file.replace(/^pages\//, "").replace(/\.\w+$/, "");
@@ -56,7 +58,8 @@ export function findTestIncident(
     throw new ContentError(location, `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint);
   }
   try {
-    return { name: toName(file), variations: 1, file: loadIncidentFile(dir.read(file), file, join(dir.path, file)) };
+    const loaded = loadIncidentFile(dir.read(file), file, join(dir.path, file));
+    return { name: toName(file), variations: 1, file: loaded, pagePath: dir.resolvePath(file) };
   } catch (error) {
     if (!(error instanceof ContentError)) throw error;
     const problem = `testedBy names ${file}, which can't be played (line ${error.line}). ${error.problem}`;

@@ -1,4 +1,4 @@
-/** What a page may say about its test. It has nothing from the incident, which may be a draft. */
+/** What a page may say about its test. It has no text from an incident that isn't published. */
 export type TestStatus =
   | { readonly state: "invalid" | "not passed" | "changed" }
   | {
@@ -7,6 +7,8 @@ export type TestStatus =
       readonly pass: { readonly on: string; readonly ran: number; readonly restored: number; readonly with?: string };
       readonly steps: number;
       readonly variations: number;
+      /** A stock incident's name, or the title of the incident's page if readers can open that page. */
+      readonly incident: string | undefined;
       /** The day when it has to be tested again. */
       readonly due: string;
     };

@@ -6,10 +6,17 @@ import type { Chapter } from "../chapter.ts";
 import type { Override } from "../editions/override.ts";
 import type { PageTest, TestStatus } from "./page-test.ts";
 import { getTestDueDate } from "./pass-record.ts";
-import type { RunbookTest } from "./runbook-test.ts";
+import type { RunbookTest, ValidTest } from "./runbook-test.ts";
+
+/** Only takes a title from a published page, so it can't reveal a draft, or a page that another edition hid or replaced. */
+function nameIncident({ incident }: ValidTest, pages: readonly Chapter[]): string | undefined {
+  if (incident.file === undefined) return incident.name;
+  const title = pages.find(({ path }) => path === incident.pagePath)?.title;
+  return title && toSingleLine(title);
+}
 
 /** @param isPatched Whether the page has other text than its file, which is all that a test runs. */
-function toStatus(test: RunbookTest, isPatched: boolean, notices: string[]): TestStatus {
+function toStatus(test: RunbookTest, isPatched: boolean, pages: readonly Chapter[], notices: string[]): TestStatus {
   if (test.state !== "passed") return { state: test.state };
   if (isPatched) {
     notices.push(
@@ -20,7 +27,14 @@ function toStatus(test: RunbookTest, isPatched: boolean, notices: string[]): Tes
   const { on, skipped, restored, with: versions } = test.pass!;
   const steps = test.steps.length;
   const pass = { on, ran: steps - skipped.length, restored, with: versions && toSingleLine(versions) };
-  return { state: "passed", pass, steps, variations: test.incident.variations, due: getTestDueDate(test.pass!) };
+  return {
+    state: "passed",
+    pass,
+    steps,
+    variations: test.incident.variations,
+    incident: nameIncident(test, pages),
+    due: getTestDueDate(test.pass!),
+  };
 }
 
 /** A hidden block is no longer in any section, so one that another edition hid later may have been in this answer. */
@@ -37,11 +51,13 @@ function isAnswerPatched({ chapter: { overrides = [] }, body }: AnswerPage, own:
  * same, so the status has to be part of the chapter.
  *
  * @param tests By the file's path for messages, which starts with its edition's name.
+ * @param pages Everything that's published, including the chapters.
  * @param notices The edition's list, which the function adds to.
  */
 export function createTestMatcher(
   tests: ReadonlyMap<string, RunbookTest>,
   chapters: readonly Chapter[],
+  pages: readonly Chapter[],
   notices: string[],
 ): (page: Chapter) => Chapter {
   if (tests.size === 0) return (page) => page;
@@ -49,7 +65,7 @@ export function createTestMatcher(
   const findPageTest = ({ id, title, path, overrides = [] }: Chapter): readonly PageTest[] => {
     const test = tests.get(path);
     const isPatched = overrides.some(({ target }) => target === "block");
-    return test === undefined ? [] : [{ id, title, status: toStatus(test, isPatched, notices) }];
+    return test === undefined ? [] : [{ id, title, status: toStatus(test, isPatched, pages, notices) }];
   };
   const findAnswerTest = (page: AnswerPage): readonly PageTest[] => {
     const { id, heading, body } = page;
@@ -57,7 +73,7 @@ export function createTestMatcher(
     const test = own && tests.get(own.location.path);
     if (test === undefined) return [];
     const blockIds = [heading, ...body].map((block) => block.id);
-    return [{ id, title: heading.text, blockIds, status: toStatus(test, isAnswerPatched(page, own!), notices) }];
+    return [{ id, title: heading.text, blockIds, status: toStatus(test, isAnswerPatched(page, own!), pages, notices) }];
   };
   return (page) => {
     const found = [...findPageTest(page), ...(answers.get(page.id) ?? []).flatMap(findAnswerTest)];

@@ -273,9 +273,43 @@ it("gives each published page its status, and reports a name that leads nowhere"
   const { warnings } = assemble();
   expect(listStatuses()).toEqual({
     "pages/lost": { state: "invalid" },
-    "pages/unlock": { state: "passed", pass: expect.any(Object) as object, steps: 4, variations: 1, due: "2027-04-05" },
+    "pages/unlock": {
+      state: "passed",
+      pass: expect.any(Object) as object,
+      steps: 4,
+      variations: 1,
+      incident: "Locked",
+      due: "2027-04-05",
+    },
   });
   expect(warnings.map(({ message }) => message)).toEqual([expect.stringMatching(/^ours\/pages\/lost\.md:2: /u)]);
+});
+
+it.each([
+  ["stock", "redis-full", "", "redis-full"],
+  ["draft", "postmortems/locked", "---\ndraft: true\n---\n", undefined],
+  ["private", "postmortems/locked", "---\nprivate: true\n---\n", undefined],
+])("for a %s incident %j, with %j, gives readers the name %j", (_, name, frontMatter, expected) => {
+  write("pages/postmortems/locked.md", frontMatter + incident);
+  write(file, record(runbook.replace("postmortems/locked", name)));
+  expect(listStatuses()["pages/unlock"]).toMatchObject({ state: "passed", incident: expected });
+});
+
+it("doesn't name an incident whose page another edition hid or replaced", () => {
+  writeEdition("pages:\n  - add: operate/locked\n    why: Ours.\n", { "pages/operate/locked.md": incident });
+  write(file, record(runbook));
+  write("pages/other.md", record(runbook.replace("postmortems/", "operate/")));
+  const child = join(paths.tmp, "child");
+  const childHead = head.replace("fieldbook", "ours").replace("Our", "Their");
+  const withName = (name: string | undefined) => {
+    const status = { state: "passed", incident: name };
+    return { "pages/unlock": status, "pages/other": status };
+  };
+  write("edition.yaml", childHead, child);
+  expect(listStatuses(child)).toMatchObject(withName("Locked"));
+  write("edition.yaml", `${childHead}pages:\n  - hide: operate/locked\n    why: Not here.\n`, child);
+  write("pages/postmortems/locked.md", "# Something else\n", child);
+  expect(listStatuses(child)).toMatchObject(withName(undefined));
 });
 
 it("doesn't show a base's pass for steps that another edition changed", () => {

@@ -101,7 +101,7 @@ it("shows a pass everywhere, until only the incident changes", { timeout: 120_00
     const { html, markdown, search, others, own } = await before.render(id);
     expect(html, id).toContain(passed);
     expect(html, id).toContain('<time datetime="2027-04-05" data-test-due>');
-    expect(html, id).not.toMatch(/No automated test|Rehearsed with|Restored service/);
+    expect(html, id).not.toMatch(/No automated test|Rehearsed with|Restored service|It ran against/);
     expect(markdown, id).toContain(`**Test status:** ${passed}`);
     expect([countLabels(html), countLabels(markdown)], id).toEqual([2, 2]);
     expect(search, id).toEqual([expect.stringContaining(passed)]);
@@ -124,7 +124,9 @@ it("shows a pass everywhere, until only the incident changes", { timeout: 120_00
     });
     expect(buildDuePage(after.book).html).toContain(`Now</strong></td><td><a href="/${id}/">`);
   }
-  expect((await after.render("pages/stock")).html).toContain(`${passed} Restored service in 1 of `);
+  const stock = await after.render("pages/stock");
+  expect(stock.html).toContain(`${passed} Restored service in 1 of `);
+  expect(stock.html).toContain("It ran against the “redis-full” incident.");
 });
 
 it("says what hasn't passed, and leaves other pages alone", { timeout: 120_000 }, async () => {

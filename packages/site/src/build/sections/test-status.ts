@@ -22,11 +22,12 @@ function describeTest(
   formatDue: (day: string) => string = formatDay,
 ): string {
   if (status.state !== "passed") return escape(rehearsalText.unpassed[status.state]);
-  const { pass, steps, variations, due } = status;
+  const { pass, steps, variations, incident, due } = status;
   const sentences = [
     rehearsalText.passedOn(formatDay(pass.on)),
     rehearsalText.stepsRun(pass.ran, steps),
     ...(pass.restored < variations ? [rehearsalText.outcome(pass.restored, variations)] : []),
+    ...(incident ? [rehearsalText.ranAgainst(incident)] : []),
     ...(pass.with ? [rehearsalText.ranWith(pass.with)] : []),
     rehearsalText.nextTest,
   ];

@@ -15,6 +15,7 @@ const english = {
       : `Restored service in ${restored} of ${total} complications, and stopped safely in ${total - restored}.`,
   passedOn: (day: string): string => `Passed in the sandbox on ${day}.`,
   stepsRun: (ran: number, total: number): string => `${ran} of ${total} ${total === 1 ? "step" : "steps"} run.`,
+  ranAgainst: (incident: string): string => `It ran against the “${incident}” incident.`,
   ranWith: (versions: string): string => `Tested with ${versions}.`,
   nextTest: "The next test is due by",
   unpassed: {
@@ -49,6 +50,7 @@ const german: typeof english = {
       : `Dienst bei ${restored} von ${total} Komplikationen wiederhergestellt, bei ${total - restored} sicher angehalten.`,
   passedOn: (day) => `Am ${day} in der Sandbox bestanden.`,
   stepsRun: (ran, total) => `${ran} von ${total} ${total === 1 ? "Schritt" : "Schritten"} ausgeführt.`,
+  ranAgainst: (incident) => `Der Test lief gegen den Vorfall „${incident}“.`,
   ranWith: (versions) => `Getestet mit ${versions}.`,
   nextTest: "Der nächste Test ist fällig bis",
   unpassed: {
