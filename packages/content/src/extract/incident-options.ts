@@ -17,12 +17,14 @@ export interface OwnOptions {
   readonly packages: readonly string[];
   /** The seconds that an acknowledged ID may take to be stored. */
   readonly within: number;
+  /** Whether the author declared that no fix can restore the stored IDs that the fault removes. */
+  readonly isLossPermanent: boolean;
   /** The name of the directory next to the file that the sandbox gets at /srv/files. */
   readonly filesDir?: string | undefined;
 }
 
 export const commonOptionNames = ["on", "name", "may-change"];
-export const ownOptionNames = ["hosts", "packages", "files", "within"];
+export const ownOptionNames = ["hosts", "packages", "files", "within", "data-loss"];
 
 const maxNameLength = 40;
 const maxHosts = 8;
@@ -98,6 +100,14 @@ function readWithin(fence: FaultFence): number {
   );
 }
 
+function readDataLoss(fence: FaultFence): boolean {
+  if (!fence.options.has("data-loss")) return false;
+  const value = fence.options.get("data-loss") ?? "";
+  if (value.toLowerCase() === "permanent") return true;
+  const hint = "Write data-loss=permanent if no fix can restore what the fault deletes. Otherwise, remove it.";
+  throw reject(fence, value === "" ? '"data-loss" has no value.' : `data-loss can't be "${value}".`, hint);
+}
+
 /** Returns the directory that a value of `files=` names, or `undefined` if it isn't one next to the file. */
 function parseFilesDir(value: string): string | undefined {
   const name = /^(?:\.\/)?([^./\\][^/\\]*)\/?$/u.exec(value)?.[1];
@@ -118,5 +128,6 @@ export const readOwnOptions = (fence: FaultFence): OwnOptions => ({
   hosts: readHosts(fence),
   packages: readPackages(fence),
   within: readWithin(fence),
+  isLossPermanent: readDataLoss(fence),
   filesDir: readFilesDir(fence),
 });

@@ -49,7 +49,7 @@ const ours = (options: string, ...more: string[]): string[] => [
 
 it("reads a team's own system", () => {
   const options =
-    'name="The build queue" hosts=redis,app,worker,redis packages=redis-server,g++ files=./queue/ within=9';
+    'name="The build queue" hosts=redis,app,worker,redis packages=redis-server,g++ files=./queue/ within=9 data-loss=Permanent';
   expect(read(...ours(options, block("STORED", "list")))).toEqual({
     on: "ours",
     name: "The build queue",
@@ -57,6 +57,7 @@ it("reads a team's own system", () => {
     packages: ["g++", "redis-server"],
     filesDir: "queue",
     within: 9,
+    isLossPermanent: true,
     mayChange: [],
     fault: "break",
     faultLine: 1,
@@ -80,6 +81,8 @@ it.each<readonly [string[], RegExp]>([
   [ours("", block("request")), /^a\.md:10: This is a second request block.*line 7/u],
   [ours("", block("stored", "")), /^a\.md:10: This stored block is empty/u],
   [ours("", block("stored within=3")), /^a\.md:10: A stored block has no option "within"/u],
+  [ours("data-loss=permanent"), /^a\.md:1: data-loss= needs a stored block/u],
+  [ours("data-loss=no"), /^a\.md:1: data-loss can't be "no"/u],
   [ours("within=3"), /^a\.md:1: within= needs a stored block/u],
   [[block("hosts=a")], /^a\.md:1: hosts= needs on=ours/u],
   [[block("on=checkout files=a")], /^a\.md:1: files= needs on=ours/u],

@@ -139,9 +139,10 @@ function readOwnBlocks(
   const setup = readRequired("setup", "starts your programs as services");
   const request = readRequired("request", "sends one customer's request");
   const stored = readOptionalScript(blocks, "stored", path);
-  if (stored !== undefined || !options.has("within")) return { setup, request, stored };
-  const hint = 'It\'s the time that an ID may take to be stored. Add a block marked "sh fault stored", or remove it.';
-  throw new ContentError({ path, line }, "within= needs a stored block.", hint);
+  const option = ["within", "data-loss"].find((name) => options.has(name));
+  if (stored !== undefined || option === undefined) return { setup, request, stored };
+  const hint = 'It only applies to stored IDs. Add a block marked "sh fault stored", or remove it.';
+  throw new ContentError({ path, line }, `${option}= needs a stored block.`, hint);
 }
 
 /**

@@ -6,9 +6,11 @@ import { countIds } from "./ledger.ts";
 const count = (ids: string) => countIds(ids.replaceAll(" ", "\n"));
 
 /** The requests a and b were acknowledged, and "old" was stored before the fault. */
-function judge(stored: string, { beforeFault = "old", atAlert = "old", excused = "", windowSize = 0 } = {}) {
-  const baseline = { beforeFault: count(beforeFault), atAlert: count(atAlert), excused: new Set([excused]) };
-  return judgeStored(listLimits(["a", "b"], baseline), count(stored), windowSize || undefined);
+function judge(stored: string, { beforeFault = "old", atAlert = "old", windowSize = 0, isLossPermanent = false } = {}) {
+  const removed = new Set(atAlert.includes("old") ? [] : ["old"]);
+  const baseline = { beforeFault: count(beforeFault), atAlert: count(atAlert), removed };
+  const limits = listLimits(["a", "b"], baseline, isLossPermanent);
+  return judgeStored(limits, count(stored), { windowSize: windowSize || undefined, removed });
 }
 
 it.each([
@@ -22,7 +24,11 @@ it.each([
   ["the fault's own duplicate", "old a a b", { atAlert: "old a a" }, true],
   ["one more than the fault's duplicate", "old a a a b", { atAlert: "old a a" }, false],
   ["a line that always repeats", "old old old a b", { beforeFault: "old old" }, true],
-  ["history that the fault removed", "a b", { atAlert: "", excused: "old" }, true],
+  ["history that the fault removed", "a b", { atAlert: "" }, undefined],
+  ["history that the fault removed, and the fix restored", "old a b", { atAlert: "" }, true],
+  ["history that the fault removed, and a purged queue", "a", { atAlert: "" }, false],
+  ["a loss that the author declared", "a b", { atAlert: "", isLossPermanent: true }, true],
+  ["the player's own loss, beside a declared one", "a", { atAlert: "", isLossPermanent: true }, false],
   ["a block that only prints the latest IDs", "a b", { windowSize: 2 }, undefined],
 ])("judges %s", (_, stored, options, ok) => {
   expect(judge(stored, options).ok).toBe(ok);

@@ -18,7 +18,7 @@ export interface Baseline {
   /** It's `undefined` if the stored block was failing. */
   readonly atAlert: IdCounts | undefined;
   /** The IDs that the fault removed, and that haven't come back since. */
-  readonly excused: ReadonlySet<string>;
+  readonly removed: ReadonlySet<string>;
 }
 
 export const listAcknowledged = ({ entries }: Ledger): readonly string[] =>
@@ -28,8 +28,9 @@ export const listAcknowledged = ({ entries }: Ledger): readonly string[] =>
  * Requires our own IDs, and whatever else was stored before the fault. Later IDs that aren't ours may be the junk that a
  * fix has to remove. The fault's duplicates aren't the player's, and a line that already repeated may keep repeating.
  */
-export function listLimits(acknowledged: readonly string[], { beforeFault, atAlert, excused }: Baseline): Limits {
-  const ids = [...beforeFault.keys(), ...acknowledged].filter((id) => !excused.has(id));
+export function listLimits(acknowledged: readonly string[], baseline: Baseline, isLossPermanent: boolean): Limits {
+  const { beforeFault, atAlert, removed } = baseline;
+  const ids = [...beforeFault.keys(), ...acknowledged].filter((id) => !(isLossPermanent && removed.has(id)));
   return new Map(ids.map((id) => [id, (beforeFault.get(id) ?? 0) > 1 ? Infinity : (atAlert?.get(id) ?? 1)]));
 }
 
@@ -41,19 +42,28 @@ const check = { name: "nothing lost", consequence: "Each of these was acknowledg
 const describeIds = (ids: readonly string[], problem: string): readonly string[] =>
   ids.length === 0 ? [] : [`${pluralize(ids.length, "is", "are")} ${problem} (such as ${truncate(ids[0]!, 60)})`];
 
-/** @param windowSize The number of lines that the stored block seems to be limited to. */
-export function judgeStored(limits: Limits, ids: IdCounts, windowSize?: number): Check {
+interface Evidence {
+  /** The number of lines that the stored block seems to be limited to. */
+  readonly windowSize: number | undefined;
+  readonly removed: Baseline["removed"];
+}
+
+export function judgeStored(limits: Limits, ids: IdCounts, { windowSize, removed }: Evidence): Check {
   const missing = listMissing(limits, ids);
   if (missing.length > 0 && windowSize !== undefined) {
     const saw = `the stored block only prints the latest ${pluralize(windowSize, "ID")}, and has to print them all`;
     return { ...check, ok: undefined, saw };
   }
+  const lost = missing.filter((id) => !removed.has(id));
   const repeated = [...limits].filter(([id, limit]) => (ids.get(id) ?? 0) > limit).map(([id]) => id);
-  const problems = [...describeIds(missing, "missing"), ...describeIds(repeated, "stored more than once")];
+  const problems = [...describeIds(lost, "missing"), ...describeIds(repeated, "stored more than once")];
   const total = pluralize(limits.size, "required ID");
-  return problems.length === 0
-    ? { ...check, ok: true, saw: `of ${total}, none is missing or repeated` }
-    : { ...check, ok: false, saw: `of ${total}, ${problems.join(", and ")}` };
+  if (problems.length > 0) return { ...check, ok: false, saw: `of ${total}, ${problems.join(", and ")}` };
+  if (missing.length === 0) return { ...check, ok: true, saw: `of ${total}, none is missing or repeated` };
+  // Only the author knows whether the fault destroyed these, or only hid them from a fix that didn't bring them back.
+  const [problem] = describeIds(missing, "still missing since the fault");
+  const fix = 'A fix has to restore them. If none can, add data-loss=permanent after "sh fault"';
+  return { ...check, ok: undefined, saw: `of ${total}, ${problem!}. ${fix}` };
 }
 
 /**
@@ -61,7 +71,12 @@ export function judgeStored(limits: Limits, ids: IdCounts, windowSize?: number):
  *
  * @param stallSeconds The time without progress after which they count as lost.
  */
-export async function checkStored(customers: Customers, limits: Limits, stallSeconds: number): Promise<Check> {
+export async function checkStored(
+  customers: Customers,
+  limits: Limits,
+  stallSeconds: number,
+  removed: Baseline["removed"] = new Set(),
+): Promise<Check> {
   const start = readClock();
   const samples: BacklogSample[] = [];
   for (;;) {
@@ -69,7 +84,7 @@ export async function checkStored(customers: Customers, limits: Limits, stallSec
     const size = "ids" in read ? listMissing(limits, read.ids).length : (samples.at(-1)?.size ?? Infinity);
     samples.push({ at: read.startedAt, size });
     if (size === 0 || !isShrinking(samples, stallSeconds)) {
-      if ("ids" in read) return judgeStored(limits, read.ids, customers.ledger.windowSize);
+      if ("ids" in read) return judgeStored(limits, read.ids, { windowSize: customers.ledger.windowSize, removed });
       return { ...check, ok: undefined, saw: `the IDs couldn't be read: ${formatFailure(read.failure)}` };
     }
     if (read.startedAt > start + maxDrainSeconds) {

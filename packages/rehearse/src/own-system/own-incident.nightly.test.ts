@@ -95,8 +95,15 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     expect((await fix(file, "cloud reboot one")).problems).toEqual({ service: "failed" });
   });
 
-  it("excuses the records that the fault deleted, and says so", async () => {
-    const run = await fix(buildQueue({ fault: "touch /srv/stuck; sed -i /old/d /srv/done" }), unstick);
+  it("only passes a fix that restores the records that the fault hid", async () => {
+    const file = buildQueue({ fault: "touch /srv/stuck; mv /srv/done /srv/hidden; touch /srv/done" });
+    expect((await fix(file, `rm /srv/hidden; ${unstick}`)).problems).toEqual({ "nothing lost": "unknown" });
+    expect((await fix(file, `cat /srv/hidden >> /srv/done; ${unstick}`)).problems).toEqual({});
+  });
+
+  it("excuses the records that the fault deleted if the file declares that, and says so", async () => {
+    const file = buildQueue({ fault: "touch /srv/stuck; sed -i /old/d /srv/done" }, "data-loss=permanent");
+    const run = await fix(file, unstick);
     expect(run.verdict).toBe("passed");
     expect(run.unchecked).toContain("the 1 stored ID that the fault removed");
   });

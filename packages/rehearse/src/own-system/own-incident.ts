@@ -65,8 +65,8 @@ async function checkDamage(system: GradedSystem): Promise<readonly Check[]> {
   // While the system is down, work that's waiting looks the same as work that's lost.
   if (file.stored === undefined || !(system.isServed ?? (await customers.isHealthyNow()))) return [programs];
   system.hasCheckedStored = true;
-  const limits = listLimits(listAcknowledged(customers.ledger), stored);
-  return [await checkStored(customers, limits, getStallSeconds(system)), programs];
+  const limits = listLimits(listAcknowledged(customers.ledger), stored, file.isLossPermanent);
+  return [await checkStored(customers, limits, getStallSeconds(system), stored.removed), programs];
 }
 
 export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSystem> {
@@ -97,7 +97,7 @@ export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSys
     describeUnchecked: (system) =>
       describeUnchecked(file, {
         hasCheckedStored: system.hasCheckedStored === true,
-        excused: getComparison(system).stored.excused.size,
+        excused: file.isLossPermanent ? getComparison(system).stored.removed.size : 0,
       }),
   };
 }

@@ -170,14 +170,14 @@ function assertKnownNames({ mayChange }: OwnIncidentFile, fault: Block, services
   throw createBlockError(fault, `may-change names ${unknown}, which isn't a service`, hint);
 }
 
-/** Excuses the stored IDs that the fault removed, but only until they come back, in case it only hid them. */
+/** Tracks the stored IDs that the fault removed, but only until they come back. After that, losing one is the player's. */
 async function recordStored({ file, customers }: OwnSystem, beforeFault: IdCounts): Promise<Baseline> {
   const { ledger } = customers;
   const read = file.stored && (await customers.readStored());
-  if (read === undefined || "failure" in read) return { beforeFault, atAlert: undefined, excused: new Set() };
+  if (read === undefined || "failure" in read) return { beforeFault, atAlert: undefined, removed: new Set() };
   const printed = ledger.entries.filter((entry) => entry.state !== "rejected" && !ledger.backlog.has(entry));
   const removed = [...beforeFault.keys(), ...printed.map(({ id }) => id)].filter((id) => !read.ids.has(id));
-  return { beforeFault, atAlert: read.ids, excused: ledger.trackAbsent(removed) };
+  return { beforeFault, atAlert: read.ids, removed: ledger.trackAbsent(removed) };
 }
 
 /** @throws FileError */
