@@ -6,3 +6,6 @@ export function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
   forEachChild(node, (child) => void children.push(child));
   return children;
 }
+
+export const isNegated = (node: SyntaxNode): boolean =>
+  node.type === "Pipeline" && node.prefixes.some(({ type }) => type === "Negation");

@@ -11,7 +11,7 @@
  */
 import { parse } from "unbash";
 import type { Command, Pipeline, Statement, SyntaxNode, Word } from "unbash";
-import { listChildren } from "../shell-syntax.ts";
+import { isNegated, listChildren } from "../shell-syntax.ts";
 
 interface Context {
   /** Whether something acts on the node's exit status. */
@@ -32,9 +32,6 @@ function findLastName(node: SyntaxNode | undefined): string | undefined {
 
 /** These exit with 1 if nothing matches, and with more after an error. */
 const isSearch = (node: SyntaxNode | undefined): boolean => /^[efp]?grep$/u.test(findLastName(node) ?? "");
-
-const isNegated = (node: SyntaxNode): boolean =>
-  node.type === "Pipeline" && node.prefixes.some(({ type }) => type === "Negation");
 
 const listSubstitutions = (node: SyntaxNode): readonly SyntaxNode[] =>
   node.type === "CommandExpansion" ? [node] : listChildren(node).flatMap(listSubstitutions);

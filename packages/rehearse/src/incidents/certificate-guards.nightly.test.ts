@@ -24,6 +24,7 @@ describe.skipIf(!canRun)("certificate runbook guards (needs Linux and nginx)", {
     const operator = {
       typeAndRecord: rehearsal.typeAndRecord.bind(rehearsal),
       type: rehearsal.type.bind(rehearsal),
+      takeClientErrors: rehearsal.takeClientErrors.bind(rehearsal),
       choices,
     };
     const { stop } = await followRunbook(operator, readHandbookRunbook(certificate));

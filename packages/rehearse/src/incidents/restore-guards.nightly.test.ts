@@ -20,6 +20,7 @@ async function start(incident: Incident) {
     const operator = {
       type: rehearsal.type.bind(rehearsal),
       typeAndRecord: rehearsal.typeAndRecord.bind(rehearsal),
+      takeClientErrors: rehearsal.takeClientErrors.bind(rehearsal),
       choices,
     };
     const { stop, steps } = await followRunbook(operator, readHandbookRunbook(incident));

@@ -1,18 +1,18 @@
-// Notices when `set -e` would have stopped a step, or when a server rejected one of its commands.
+// Notices when `set -e` would have stopped a step.
 import { quoteForShell } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import type { Rehearsal } from "../rehearsal.ts";
+import { mayFailMark, watchClients } from "../sandbox/client-errors.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
-import { findClientError, printDefinitions } from "./client-errors.ts";
+import { markOptionalCommands } from "./mark-optional.ts";
 import type { Step } from "./read-runbook.ts";
 import type { WatchedResult } from "./watched-result.ts";
 
 type Operator = Pick<Rehearsal, "type" | "typeAndRecord">;
 
 const maxCommandChars = 60;
-const maxErrorChars = 120;
 
 export const readWatchScript = (): string => readFileSync(new URL("watch-failures.sh", import.meta.url), "utf8");
 
@@ -29,31 +29,23 @@ function findExpansionError(code: string, output: string): string | undefined {
   )?.[1];
 }
 
-async function explainFailure(
-  operator: Operator,
-  { code, line }: Step,
-  { failures = [], output, ended }: CommandResult,
-): Promise<string | undefined> {
+function explainFailure({ code, line }: Step, { failures = [], output }: CommandResult): string | undefined {
   // An earlier step's background job reports that step's line.
-  const report = failures.find((text) => text.startsWith(`${line} `));
+  const report = failures.find((text) => text.startsWith(`${line} `))?.replaceAll(mayFailMark, "");
   const [, status, command = ""] = /^\d+ (\d+) (.*)/u.exec(report ?? "") ?? [];
   if (status !== undefined) return `\`${truncate(command, maxCommandChars)}\` exited with ${status}`;
   const error = findExpansionError(code, output);
-  if (error !== undefined) return `Bash reported "${error}"`;
-  const reply = await findClientError(code, output, async () =>
-    ended === undefined ? (await operator.type(printDefinitions)).output : "",
-  );
-  return reply === undefined ? undefined : `it printed "${truncate(reply, maxErrorChars)}"`;
+  return error === undefined ? undefined : `Bash reported "${error}"`;
 }
 
 /** Runs a step in a shell that has run `readWatchScript`. */
 export async function runWatched(operator: Operator, step: Step): Promise<WatchedResult> {
   const { code, title, line } = step;
   const parsed = await operator.type(
-    `_step_line=${line}; "$BASH" -O extglob -n <<< ${quoteForShell(code)} 2>&1 || true`,
+    `${watchClients(line)}; "$BASH" -O extglob -n <<< ${quoteForShell(code)} 2>&1 || true`,
   );
-  const result = await operator.typeAndRecord(code, title === "" ? `Line ${line}` : title);
+  const result = await operator.typeAndRecord(markOptionalCommands(code), title === "" ? `Line ${line}` : title);
   const isWatched =
     result.ended !== undefined || !/^unwatched$/mu.test((await operator.type("set -E; _watch_failures")).output);
-  return { ...result, failure: await explainFailure(operator, step, result), isWatched, parseErrors: parsed.output };
+  return { ...result, failure: explainFailure(step, result), isWatched, parseErrors: parsed.output };
 }

@@ -21,6 +21,8 @@ async function follow(
   const recorded: string[] = [];
   const operator = {
     choices,
+    // These come from a sandbox, so client-errors.slow.test.ts covers them.
+    takeClientErrors: () => Promise.resolve([]),
     // Only steps use `typeAndRecord`. Setup keeps a long timeout, because Bash can be slow to start on a busy machine.
     type: (commands: string) => shell.type(commands, 60),
     typeAndRecord: (commands: string) => {
@@ -113,28 +115,9 @@ it("can't vouch for a step that replaces the ERR trap, but watches the next one,
   expect(steps[1]).toMatchObject({ output: "status 3", failed: expect.stringContaining("exited with 3") as string });
 });
 
-it("fails a step whose client prints an error and exits with 0", async () => {
-  const code = "redis-cli() { echo 'ERR unknown command'; }; redis-cli scann";
-  const { steps } = await follow([[code], [code, "", "sh may-fail"]]);
-  expect(steps.map(({ failed }) => failed)).toEqual(['it printed "ERR unknown command"', undefined]);
-});
-
-it.each([
-  ["a function", "cache() { redis-cli; }", "cache scann", true],
-  ["a function with a prefix", "cache::run() { redis-cli; }", "cache::run scann", true],
-  ["a function with a here-document", "a() { cat <<EOF\nit's\nEOF\n}; b() { redis-cli <<EOF\n$1\nEOF\n}", "b x", true],
-  ["a variable", "REDIS='redis-cli -h cache'", "$REDIS scann", true],
-  ["an array", "REDIS=(redis-cli -h cache)", '"${REDIS[@]}" scann', true],
-  ["an alias", "shopt -s expand_aliases; alias r=redis-cli", "r scann", true],
-  ["two functions and a variable", "R=redis-cli; b() { $R; }; a() { b; }; set -eu", "a", true],
-  ["a call with a fallback", "cache() { redis-cli; }", "cache scann || true", false],
-  ["a function with a fallback", "cache() { redis-cli || true; }", "cache scann", false],
-  ["a function that only prints a log", "cache() { redis-cli; }; log() { echo 'ERR old'; }", "log", false],
-])("follows a client's error through %s", async (_, definition, code, isFailure) => {
-  const { steps, recorded } = await follow([[`redis-cli() { echo 'ERR unknown command'; }; ${definition}`], [code]]);
-  expect(recorded).toHaveLength(2);
-  expect(steps[1]!.output).toContain("ERR ");
-  expect(steps[1]!.failed).toBe(isFailure ? 'it printed "ERR unknown command"' : undefined);
+it("names a failed command as the runbook wrote it", async () => {
+  const { steps } = await follow([["( false || true ) > /"]]);
+  expect(steps[0]!.failed).toBe("`( false || true ) > /` exited with 1");
 });
 
 it("reports each block that it can't run, and never runs a manual one", async () => {

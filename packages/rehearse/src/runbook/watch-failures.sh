@@ -6,7 +6,7 @@
 _report_failure() {
   # A subshell that writes to another pipe is a $(...) or the start of a pipeline. Stopping it wouldn't stop the step.
   if [[ $BASHPID = "$$" || ! -p /dev/fd/1 || /dev/fd/1 -ef /dev/fd/119 ]]; then
-    printf '\0failed: %s %s %s\0' "${_step_line-}" "$1" "$2" >&119 || true
+    printf '\0failed: %s %s %s\0' "${REHEARSAL_STEP-}" "$1" "$2" >&119 || true
   fi
   return "$1"
 }

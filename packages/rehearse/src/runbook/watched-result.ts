@@ -1,7 +1,7 @@
 import type { CommandResult } from "../sandbox/shell.ts";
 
 export interface WatchedResult extends CommandResult {
-  /** The reason that `set -e` would have stopped the step, or the error that a server sent it. */
+  /** The reason that `set -e` would have stopped the step. */
   readonly failure: string | undefined;
   /** `false` if the step replaced our ERR trap, so that we may have missed a failure. */
   readonly isWatched: boolean;

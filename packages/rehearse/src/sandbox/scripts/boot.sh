@@ -44,6 +44,20 @@ cd /
 umount -nl /.old
 rmdir /.old
 
+# A runbook's test sees each call to these clients, even by a full path. Anyone else gets the real program.
+for client in /usr/lib/postgresql/*/bin/psql /usr/bin/{redis,valkey}-cli; do
+  [[ -f $client && ! -L $client ]] || continue
+  real=/.clients$client
+  install -D "$client" "$real"
+  cat > "$real.sh" <<END
+#!/bin/bash -p
+[ -z "\$REHEARSAL_STEP" ] || PERL_BADLANG=0 exec /usr/local/lib/watch-client $real "\$@"
+exec -a ${client##*/} $real "\$@"
+END
+  chmod +x "$real.sh"
+  mount -n --bind "$real.sh" "$client"
+done
+
 mapfile -t mounts < /proc/self/mounts
 for line in "${mounts[@]}"; do
   read -r _ target _ <<< "$line"

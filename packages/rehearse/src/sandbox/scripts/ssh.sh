@@ -45,6 +45,8 @@ fi
 # A runbook's test also tracks the commands that are missing on other hosts (see shell.ts).
 name='BASH_FUNC_command_not_found_handle%%'
 if declare -F command_not_found_handle > /dev/null; then enter=("$name=$(printenv "$name")" "${enter[@]}"); fi
+# It tracks their clients' errors too (see client-errors.ts).
+if [ -n "$REHEARSAL_STEP" ]; then enter=("REHEARSAL_STEP=$REHEARSAL_STEP" "REHEARSAL_MAY_FAIL=$REHEARSAL_MAY_FAIL" "${enter[@]}"); fi
 # A file's setup or check has its own psql (see run-script.sh).
 if [ -n "$BLOCK_BIN" ]; then enter=("PATH=$BLOCK_BIN:/usr/local/bin:/usr/bin:/usr/sbin" "${enter[@]}"); fi
 exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home TERM="${TERM:-dumb}" PAGER=cat "${enter[@]}" \

@@ -1,0 +1,48 @@
+/**
+ * Rewrites a step so that a client knows whether its call may fail. The mark is an environment variable, so it reaches
+ * the client through functions, scripts, `sudo`, and `ssh`, and no command's output or exit status changes:
+ *
+ *     drop_index || true     REHEARSAL_MAY_FAIL=1 drop_index || true
+ *     until is_up; do …      until REHEARSAL_MAY_FAIL=1 is_up; do …
+ */
+import { parse } from "unbash";
+import type { SyntaxNode } from "unbash";
+import { mayFailMark } from "../sandbox/client-errors.ts";
+import { isNegated, listChildren } from "../shell-syntax.ts";
+
+const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break"]);
+
+/** Whether a command after `||` lets the step go on. `|| exit 1` and `|| echo 'STOP: no'` mean that the error matters. */
+const isFallback = (node: SyntaxNode): boolean =>
+  node.type === "Command" &&
+  fallbacks.has(node.name?.value ?? "") &&
+  !node.args.some(({ text }) => text.includes("STOP:"));
+
+/** Lists the children that are a condition, are negated, or have a fallback. */
+function listOptionalChildren(node: SyntaxNode): readonly (SyntaxNode | undefined)[] {
+  if (isNegated(node)) return listChildren(node);
+  if (node.type !== "AndOr") return "clause" in node ? [node.clause] : [];
+  const last = node.commands.findLastIndex((next, index) => node.operators[index - 1] === "||" && isFallback(next));
+  return last === -1 ? [] : node.commands.slice(0, last);
+}
+
+function listMarkPositions(node: SyntaxNode, isOptional: boolean): readonly number[] {
+  // The positions inside nested backticks refer to another string.
+  if (node.type === "Script" && node.source !== undefined) return [];
+  const optional = listOptionalChildren(node);
+  // A function's body runs when it's called, so it takes the mark from there.
+  const isInherited = isOptional && node.type !== "Function";
+  const inner = listChildren(node).flatMap((child) =>
+    listMarkPositions(child, isInherited || optional.includes(child)),
+  );
+  // Without a name, the mark would be an assignment that outlasts the command.
+  return isOptional && node.type === "Command" && node.name !== undefined ? [node.pos, ...inner] : inner;
+}
+
+export function markOptionalCommands(code: string): string {
+  const script = parse(code);
+  if ((script.errors ?? []).length > 0) return code;
+  return listMarkPositions(script, false)
+    .toSorted((a, b) => a - b)
+    .reduceRight((text, at) => text.slice(0, at) + mayFailMark + text.slice(at), code);
+}

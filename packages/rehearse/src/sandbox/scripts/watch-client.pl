@@ -1,0 +1,90 @@
+#!/usr/bin/perl
+# Runs psql or redis-cli for a runbook's step, and records the errors that it prints. The step's own output and exit
+# status can't show them all: both clients can exit with 0 after an error, and the step may capture or discard it.
+# The client's input, output, and exit status don't change. Every Debian has Perl, and it starts as fast as a shell.
+# Arguments: the real client, and then its own. See ../client-errors.ts for the variables and the reports.
+use strict;
+
+my $reports = '/usr/local/lib/client-errors';
+my ($client) = $ARGV[0] =~ m{([^/]+)$};
+my $is_psql = $client eq 'psql';
+
+my $psql_location = qr/psql:.*?:\d+: /;
+my $psql_error = qr/^$psql_location?(ERROR:  .*|(?:error: )?invalid command \\.*)|^${psql_location}error: (.*)/;
+
+# LOADING, BUSY, and the like aren't here, since they only mean "try again."
+my $redis_codes = join '|', qw(ERR WRONGTYPE NOAUTH WRONGPASS NOPERM OOM READONLY MISCONF NOSCRIPT EXECABORT MOVED
+  CROSSSLOT NOGROUP BUSYGROUP BUSYKEY NOREPLICAS);
+my $redis_error = qr/^(?:\(error\) |ERROR,"|error:")((?:$redis_codes) .*?)"?$|^(Invalid argument\(s\))$/;
+my $redis_raw_error = qr/^(?:$redis_codes) /;
+
+my $not_understood = $is_psql
+  ? qr/^(?:ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command)|(?:error: )?invalid command)/
+  : qr/^(?:ERR (?:unknown (?:command|subcommand|option)|wrong number of arguments|syntax error)|Invalid argument)/i;
+
+my %is_reported;
+
+sub report {
+  my ($message) = @_;
+  my $kind = $message =~ $not_understood ? 'invalid' : 'rejected';
+  return if ($kind eq 'rejected' && $ENV{REHEARSAL_MAY_FAIL}) || $is_reported{$kind}++;
+  open my $file, '>>', $reports or die "$reports: $!\n";
+  print $file "$ENV{REHEARSAL_STEP} $kind $client ", substr($message, 0, 500), "\n";
+  close $file or die "$reports: $!\n";
+}
+
+# In its default format, redis-cli prints an error as it would a value, apart from a blank line after it. With -e or
+# --pipe, it exits with 1 instead. So these are the previous line and the first line that may turn out to be an error.
+my ($previous_suspect, $first_suspect);
+
+sub scan_line {
+  my ($line) = @_;
+  $line =~ s/\e\[[\d;]*m//g;
+  report($previous_suspect) if defined $previous_suspect && $line eq '';
+  $previous_suspect = !$is_psql && $line =~ $redis_raw_error ? $line : undef;
+  $first_suspect //= $previous_suspect;
+  report($1 // $2) if $line =~ ($is_psql ? $psql_error : $redis_error);
+}
+
+# Scans each whole line of a stream. An error starts a line, so only the start of an unfinished one is kept.
+sub scan {
+  my ($stream, $chunk) = @_;
+  my @lines = split /\n/, $stream->{unfinished} . $chunk, -1;
+  $stream->{unfinished} = substr pop @lines, 0, 1000;
+  scan_line($_) for @lines;
+}
+
+# If both streams go to one place, they share a pipe, which keeps them in order. Otherwise, psql's rows don't need one.
+my $is_merged = "@{[(stat STDOUT)[0, 1]]}" eq "@{[(stat STDERR)[0, 1]]}";
+my @targets = $is_merged ? \*STDOUT : $is_psql ? \*STDERR : (\*STDOUT, \*STDERR);
+my @streams = map { pipe my $from, my $to or die "pipe: $!\n"; +{ from => $from, to => $to, target => $_ } } @targets;
+
+my $pid = fork // die "fork: $!\n";
+if ($pid == 0) {
+  open $_->{target}, '>&', $_->{to} or die "dup: $!\n" for @streams;
+  open STDERR, '>&', \*STDOUT or die "dup: $!\n" if $is_merged;
+  # The client has to end with this process, even after SIGKILL or SIGPIPE.
+  exec '/usr/bin/setpriv', '--pdeathsig', 'KILL', @ARGV or die "setpriv: $!\n";
+}
+close $_->{to} for @streams;
+$| = 1;
+$SIG{$_} = sub { kill $_[0], $pid } for qw(HUP INT TERM);
+
+while (my @open = grep { !$_->{has_ended} } @streams) {
+  my $ready = '';
+  vec($ready, fileno $_->{from}, 1) = 1 for @open;
+  # A signal interrupts the wait.
+  next if select($ready, undef, undef, undef) < 1;
+  for my $stream (grep { vec $ready, fileno $_->{from}, 1 } @open) {
+    $stream->{has_ended} = !sysread $stream->{from}, my $chunk, 65536;
+    next if $stream->{has_ended};
+    # This comes first, because the write ends this process if the reader has gone.
+    scan($stream, $chunk);
+    print { $stream->{target} } $chunk;
+  }
+}
+
+waitpid $pid, 0;
+my ($status, $signal) = ($? >> 8, $? & 127);
+report($first_suspect) if defined $first_suspect && $status == 1;
+exit($signal ? 128 + $signal : $status);
