@@ -55,7 +55,8 @@ async function startSignOut(page: Page): Promise<void> {
 }
 
 async function waitUntilSaved(page: Page, text: string): Promise<void> {
-  const read = async (): Promise<string> => (await page.request.get(`${server.url}/account/work`)).text();
+  const headers = { "Fieldbook-Work-Format": "2" };
+  const read = async (): Promise<string> => (await page.request.get(`${server.url}/account/work`, { headers })).text();
   await expect.poll(read, { timeout: 90_000, interval: 250 }).toContain(text);
 }
 

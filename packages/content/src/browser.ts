@@ -26,9 +26,11 @@ export type {
   SavedWork,
   SignedOut,
   WorkChange,
+  WorkFormatHeader,
   WorkItem,
   WorkUpdate,
 } from "./saved-work.ts";
+export { canMergeWork } from "./saved-work.ts";
 export { hasResultStore, reuse, useResultStore } from "./reuse.ts";
 export type { ResultGroup, ResultStore } from "./reuse.ts";
 export { findContentError } from "./content-error.ts";

@@ -37,6 +37,19 @@ export interface SavedWork {
   readonly rejected: readonly string[];
 }
 
+/** A request header with the version of the saved work that the page can merge. Pages before version 2 don't send it. */
+export type WorkFormatHeader = "Fieldbook-Work-Format";
+
+/**
+ * Whether a page may be sent these items. A tab that was open during an upgrade still syncs every key with a prefix that
+ * it knows, and if it can't read a value, it settles a conflict by overwriting one copy. So it only gets a response
+ * until a newer page saves answers to the account. After that, its work waits in the browser for the next page.
+ *
+ * @param format The request's `WorkFormatHeader`.
+ */
+export const canMergeWork = (format: string | undefined, items: readonly WorkItem[]): boolean =>
+  Number(format) >= 2 || !items.some(({ key }) => key.startsWith("fieldbook-question:v2:"));
+
 /** A cookie that scripts can read, with the ID of the last user to sign in. It grants nothing. */
 export type AccountCookie = "fieldbook-account";
 /** That cookie's value after a sign-out. */

@@ -34,8 +34,13 @@ async function openTeam(store: Store) {
   const app = new Hono().route("/", team.createRoutes()).route("/", discussion);
   const signUp = async (name: string, invitation?: string) => {
     const { person, cookie } = await createUser(team.accounts, name, invitation);
-    const send = async (path: string, method = "GET", body?: string | URLSearchParams): Promise<Response> =>
-      app.request(origin + path, { method, body, headers: { Cookie: cookie, Origin: origin } });
+    const send = async (
+      path: string,
+      method = "GET",
+      body?: string | URLSearchParams,
+      headers = {},
+    ): Promise<Response> =>
+      app.request(origin + path, { method, body, headers: { ...headers, Cookie: cookie, Origin: origin } });
     const save = async (changes: readonly WorkChange[], account = person.id): Promise<SavedWork> =>
       (await (await send("/account/work", "PATCH", JSON.stringify({ account, changes }))).json()) as SavedWork;
     return {
@@ -62,6 +67,17 @@ describe("saved work", () => {
         expect(exported).toContain("bob@example.org");
         expect(exported).not.toContain("secret 🦆");
       }
+    });
+
+    it("is kept from a page that's too old to merge it, but that page's changes are saved", async () => {
+      const { bob } = await openTeam(await open());
+      const answers = "fieldbook-question:v2:a";
+      expect(toValues(await bob.save([change("fieldbook-question:a", "0 0")]))).toHaveProperty("fieldbook-question:a");
+      const update = JSON.stringify({ account: bob.person.id, changes: [change(answers, "{}"), change("code", "x")] });
+      const responses = [await bob.send("/account/work", "PATCH", update), await bob.send("/account/work")];
+      expect(responses.map(({ status }) => status)).toEqual([409, 409]);
+      const current = await bob.send("/account/work", "GET", undefined, { "Fieldbook-Work-Format": "2" });
+      expect(toValues((await current.json()) as SavedWork)).toMatchObject({ [answers]: "{}", code: "x" });
     });
 
     it("only changes if the browser has seen the current version", async () => {

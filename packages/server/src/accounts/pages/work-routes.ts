@@ -1,3 +1,5 @@
+import type { SavedWork, WorkFormatHeader } from "@fieldbook/content/browser";
+import { canMergeWork } from "@fieldbook/content/browser";
 import type { Context, Hono } from "hono";
 import * as v from "valibot";
 import { readWork, saveWork, setKeepsNumbers } from "../../saved-work/saved-work.ts";
@@ -27,14 +29,22 @@ const update = v.pipe(
 );
 const numbersForm = v.object({ numbers: v.picklist(["account", "browser"]) });
 
-const sendJson = (context: Context, body: object): Response => context.json(body, 200, { "Cache-Control": "no-store" });
+const formatHeader: WorkFormatHeader = "Fieldbook-Work-Format";
+
+/** An outdated page's changes are still saved, since they're conditional. To the page, the response was lost. */
+function sendWork(context: Context, saved: SavedWork): Response {
+  const headers = { "Cache-Control": "no-store" };
+  return canMergeWork(context.req.header(formatHeader), saved.items)
+    ? context.json(saved, 200, headers)
+    : context.text("This page is too old to merge the work in your account. Reload it.\n", 409, headers);
+}
 
 /** A user's saved work. These routes need that user's session, and no route takes another user's ID. */
 export function addWorkRoutes(pages: Hono, options: AccountPageOptions): void {
   const { store } = options;
   pages.get(
     workPath,
-    withActor(options, async (context, actor) => sendJson(context, await readWork(store, actor.id))),
+    withActor(options, async (context, actor) => sendWork(context, await readWork(store, actor.id))),
   );
   pages.patch(
     workPath,
@@ -46,7 +56,7 @@ export function addWorkRoutes(pages: Hono, options: AccountPageOptions): void {
       }
       // Someone else may have signed in since the page was opened.
       const changes = parsed.output.account === actor.id ? parsed.output.changes : [];
-      return sendJson(context, await saveWork(store, actor.id, changes));
+      return sendWork(context, await saveWork(store, actor.id, changes));
     }),
   );
   pages.post(

@@ -1,5 +1,5 @@
 /** On a team server, keeps the reader's work in sync with their account, and shows whether it's saved. */
-import type { SavedWork } from "@fieldbook/content/browser";
+import type { SavedWork, WorkFormatHeader } from "@fieldbook/content/browser";
 import { make } from "../../shared/dom.ts";
 import { isStorageForeign } from "../../shared/page-account.ts";
 import { StoredEvent, storedEvent } from "../../shared/storage.ts";
@@ -16,18 +16,20 @@ const requestTimeoutMs = 20_000;
 /** Browsers only finish a request after its page closes if it's under 64 kB. */
 const maxKeepaliveLength = 20_000;
 
+const format: Record<WorkFormatHeader, string> = { "Fieldbook-Work-Format": "2" };
+
 class SignedOutError extends Error {}
 
 const exchange: Exchange = async (update) => {
   const body = JSON.stringify(update);
   const write = update && {
     method: "PATCH",
-    headers: { "Content-Type": "application/json" },
+    headers: { ...format, "Content-Type": "application/json" },
     body,
     keepalive: body.length < maxKeepaliveLength,
   };
   const signal = AbortSignal.timeout(requestTimeoutMs);
-  const response = await fetch("/account/work", { ...write, cache: "no-store", signal });
+  const response = await fetch("/account/work", { headers: format, ...write, cache: "no-store", signal });
   if (response.status === 401) throw new SignedOutError();
   if (!response.ok) throw new Error(`The server returned ${response.status}.`);
   const saved = (await response.json()) as SavedWork;
