@@ -1,6 +1,7 @@
 /** Exchanges changes with the server until both sides agree. */
 import type { SavedWork, WorkChange, WorkUpdate } from "@fieldbook/content/browser";
 import { parseFields } from "../../shared/storage.ts";
+import { parseAnswers } from "../practice/saved-answers.ts";
 import { isQuestion, shiftFirstAnswer } from "./first-answers.ts";
 import { extendLineage, getNextWrite, noVersion } from "./lineage.ts";
 import { isSameChoice } from "./merge-decision.ts";
@@ -24,7 +25,8 @@ const maxRounds = 20;
 export function recordEdit(storage: Storage, storageKey: string, previous: string | null): void {
   if (!isWork(storageKey)) return;
   const state = loadState(storage);
-  if (isQuestion(storageKey) && previous === null) shiftFirstAnswer(storage, storageKey, state.clockOffset);
+  if (isQuestion(storageKey) && parseAnswers(previous) === undefined)
+    shiftFirstAnswer(storage, storageKey, state.clockOffset);
   const before = toItems(storageKey, previous);
   const after = toItems(storageKey, storage.getItem(storageKey));
   for (const key of new Set([...before.keys(), ...after.keys()])) {

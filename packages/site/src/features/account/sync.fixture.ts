@@ -21,6 +21,10 @@ export function useTestClock(): void {
   afterEach(() => void vi.restoreAllMocks());
 }
 
+export function passDay(): void {
+  now += 24 * 60 * 60 * 1_000;
+}
+
 /** The server's conditional writes, and a log of what it was sent. */
 export function createAccount(account = "ann") {
   const server = { items: new Map<string, WorkItem>(), keepsNumbers: false, received: "" };

@@ -18,14 +18,11 @@ const maxChanges = 1_000;
 /** Enough for a full account. Whatever is left is converted again by the next sync. */
 const maxRounds = 12;
 
-/** Returns the version that these old items convert to. Every browser gets the same one, and any change raises it. */
-export function describeConversion(items: readonly Pick<WorkItem, "changedAt">[]): { changedAt: number; write: Write } {
-  const times = items.map(({ changedAt }) => changedAt);
-  return {
-    changedAt: Math.max(...times),
-    write: { browser: "v1", sequence: times.reduce((sum, time) => sum + time, 0) },
-  };
-}
+/** Returns the write that converts these old items. Every browser gets the same one, and any change raises it. */
+export const describeConversion = (items: readonly Pick<WorkItem, "changedAt">[]): Write => ({
+  browser: "v1",
+  sequence: items.reduce((sum, { changedAt }) => sum + changedAt, 0),
+});
 
 const replace = (item: WorkItem, value: string | null, changedAt: number, write: Write): WorkChange => ({
   key: item.key,
@@ -39,7 +36,7 @@ const replace = (item: WorkItem, value: string | null, changedAt: number, write:
 function planQuestion(id: string, oldItems: readonly WorkItem[], current: WorkItem): readonly WorkChange[] {
   const answers = oldItems.find(({ key }) => key === getOldAnswersKey(id));
   if (answers === undefined) return [];
-  const { changedAt, write } = describeConversion(oldItems);
+  const write = describeConversion(oldItems);
   const entries = new Map(oldItems.flatMap(({ key, value }) => (value === null ? [] : [[key, value] as const])));
   if (includesWrite(current, write))
     return current.value === null
@@ -48,7 +45,8 @@ function planQuestion(id: string, oldItems: readonly WorkItem[], current: WorkIt
   const converted = upgradeEntries(entries, () => answers.changedAt).get(current.key) ?? null;
   const isNewer = answers.changedAt > current.changedAt;
   const merged = isNewer ? mergeAnswers(current.value, converted) : mergeAnswers(converted, current.value);
-  return [replace(current, merged, changedAt, write)];
+  // A day can be saved before its answer, so a later day doesn't make these answers any newer.
+  return [replace(current, merged, answers.changedAt, write)];
 }
 
 function planChanges(saved: SavedWork): readonly WorkChange[] {

@@ -3,7 +3,7 @@ import { listKeys } from "../../shared/storage.ts";
 import { syncStateKey } from "../../shared/page-account.ts";
 import { decisionsKey } from "../decision/entry-keys.ts";
 import { findLaterDay, getQuestionKey, mergeAnswers, parseAnswers } from "../practice/saved-answers.ts";
-import { getOldAnswersKey, groupOldAnswerKeys, isOldAnswerKey } from "../upgrade/old-answers.ts";
+import { convertDays, getOldAnswersKey, groupOldAnswerKeys, isOldAnswerKey } from "../upgrade/old-answers.ts";
 import { upgradeEntries } from "../upgrade/upgrade-entries.ts";
 import { extendLineage, noVersion } from "./lineage.ts";
 import { fingerprint, getLastChangeTime, isUnsaved, listUnsaved, loadState, storeState } from "./sync-state.ts";
@@ -46,10 +46,12 @@ function adoptAnswers(
 ): string | null {
   const key = getQuestionKey(id);
   const current = storage.getItem(key);
-  const isSaved = !oldKeys.some((oldKey) => isUnsaved(state, oldKey, storage.getItem(oldKey)));
+  const isEdited = (oldKey: string): boolean => isUnsaved(state, oldKey, storage.getItem(oldKey));
+  // Repeating an answer on a later day only changes the day, and that's all that gets parked.
+  const unsavedDays = convertDays(id, (oldKey) => (isEdited(oldKey) ? storage.getItem(oldKey) : null));
   const isFirstConversion = current === null && state.known[key] === undefined;
   // The account has the old answers, and the next sync adds them unless they were reset since.
-  if (isSaved && !isFirstConversion) return current;
+  if (!isFirstConversion && !isEdited(getOldAnswersKey(id))) return mergeAnswers(current, unsavedDays) ?? current;
   const editedAt = state.editedAt[getOldAnswersKey(id)];
   // Without an account, edits have no times.
   const isOlder =
@@ -60,13 +62,14 @@ function adoptAnswers(
   if (!isFirstConversion)
     return isOlder || converted === null ? mergeAnswers(converted, current) : mergeAnswers(current, converted);
   // Parked work can have a day without its answers. With a version, the missing answers would count as a reset.
-  if ((state.known[getOldAnswersKey(id)]?.changedAt ?? 0) > 0) {
-    const { changedAt, write } = describeConversion(oldKeys.map((oldKey) => state.known[oldKey] ?? noVersion));
+  const { changedAt } = state.known[getOldAnswersKey(id)] ?? noVersion;
+  if (changedAt > 0) {
+    const write = describeConversion(oldKeys.map((oldKey) => state.known[oldKey] ?? noVersion));
     // This is the version that converting the account's copy gives, so a later version simply replaces a saved one.
     const lineage = extendLineage(noVersion, write);
-    state.known[key] = { changedAt, lineage, fingerprint: isSaved ? fingerprint(converted) : "unknown" };
+    state.known[key] = { changedAt, lineage, fingerprint: oldKeys.some(isEdited) ? "unknown" : fingerprint(converted) };
   }
-  return converted;
+  return converted ?? unsavedDays;
 }
 
 /**

@@ -4,7 +4,7 @@ import { decisionsKey, findChoiceOwner, parseEntries as parseDecisions } from ".
 import { getResultKey } from "../drill/drill-data.ts";
 import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
-import { formatAnswers, getQuestionKey, parseAnswers } from "../practice/saved-answers.ts";
+import { formatAnswers, getQuestionKey, parseAnswers, parseDays } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { answeredClaimPrefixes } from "../upgrade/answered-claims.ts";
 import { oldAnswerPrefixes } from "../upgrade/old-answers.ts";
@@ -81,10 +81,10 @@ function describeSkipped(key: string, value: string, stored: string | null): rea
 
 /** Keeps this browser's answers to a question, and only takes the days that it lacks from the file. */
 function addMissingDays(storedText: string | null, importedText: string): string {
-  const [stored, imported] = [parseAnswers(storedText), parseAnswers(importedText)];
-  if (stored === undefined) return importedText;
-  const { rightOn = imported?.rightOn, wrongOn = imported?.wrongOn } = stored;
-  return formatAnswers({ ...stored, rightOn, wrongOn });
+  if (storedText === null) return importedText;
+  const imported = parseDays(importedText);
+  const { rightOn = imported.rightOn, wrongOn = imported.wrongOn } = parseDays(storedText);
+  return formatAnswers({ ...(parseAnswers(storedText) ?? parseAnswers(importedText)), rightOn, wrongOn });
 }
 
 /**

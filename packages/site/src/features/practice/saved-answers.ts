@@ -16,6 +16,7 @@ export interface Answers {
 /**
  * Holds a question's `Answers` as JSON. When you change that format, change the version and keep the prefix before it.
  * Tabs share their sync state, so a tab that's open during an upgrade would report a key that it doesn't know as deleted.
+ * That tab can't merge the new format either, so update `canMergeWork` too.
  */
 export const getQuestionKey = (id: string): string => `fieldbook-question:v2:${id}`;
 
@@ -25,14 +26,23 @@ export const isAccepted = ({ accept: [low, high] }: QuestionGrading, answer: num
 const toDay = (value: unknown): string | undefined =>
   typeof value === "string" && !Number.isNaN(Date.parse(value)) ? value : undefined;
 
+/**
+ * Reads a record's days. A record can have nothing else, if they were set aside on a shared browser and its answers are
+ * still to come from the account.
+ */
+export function parseDays(text: string | null | undefined): Pick<Answers, "rightOn" | "wrongOn"> {
+  const { rightOn, wrongOn } = parseFields(text);
+  return { rightOn: toDay(rightOn), wrongOn: toDay(wrongOn) };
+}
+
 export function parseAnswers(text: string | null | undefined): Answers | undefined {
-  const { first, firstAt, latest, rightOn, wrongOn } = parseFields(text);
+  const { first, firstAt, latest } = parseFields(text);
   if (typeof first !== "number" || typeof firstAt !== "number" || typeof latest !== "number") return undefined;
-  return { first, firstAt, latest, rightOn: toDay(rightOn), wrongOn: toDay(wrongOn) };
+  return { first, firstAt, latest, ...parseDays(text) };
 }
 
 /** Gives equal answers the same text in every browser, because syncing compares the text. */
-export const formatAnswers = ({ first, firstAt, latest, rightOn, wrongOn }: Answers): string =>
+export const formatAnswers = ({ first, firstAt, latest, rightOn, wrongOn }: Partial<Answers>): string =>
   JSON.stringify({ first, firstAt, latest, rightOn, wrongOn });
 
 export const loadAnswers = ({ id }: QuestionGrading) => parseAnswers(loadItem(getQuestionKey(id)));
@@ -48,13 +58,14 @@ export const findLaterDay = (a: string | undefined, b: string | undefined): stri
  *     Browser B   answers 1 at 9:10
  */
 export function mergeAnswers(olderText: string | null, newerText: string | null): string | null {
+  if (olderText === null || newerText === null) return newerText;
   const [older, newer] = [parseAnswers(olderText), parseAnswers(newerText)];
-  if (older === undefined || newer === undefined) return newerText;
+  const [olderDays, newerDays] = [parseDays(olderText), parseDays(newerText)];
   return formatAnswers({
-    ...(older.firstAt <= newer.firstAt ? older : newer),
-    latest: newer.latest,
-    rightOn: findLaterDay(older.rightOn, newer.rightOn),
-    wrongOn: findLaterDay(older.wrongOn, newer.wrongOn),
+    ...((older?.firstAt ?? Infinity) <= (newer?.firstAt ?? Infinity) ? older : newer),
+    latest: (newer ?? older)?.latest,
+    rightOn: findLaterDay(olderDays.rightOn, newerDays.rightOn),
+    wrongOn: findLaterDay(olderDays.wrongOn, newerDays.wrongOn),
   });
 }
 
@@ -65,7 +76,8 @@ function getToday(): string {
 }
 
 export function saveAnswer(grading: QuestionGrading, answer: number): void {
-  const saved = loadAnswers(grading) ?? { first: answer, firstAt: Date.now() };
+  const text = loadItem(getQuestionKey(grading.id));
+  const saved = parseAnswers(text) ?? { first: answer, firstAt: Date.now(), ...parseDays(text) };
   const day = isAccepted(grading, answer) ? { rightOn: getToday() } : { wrongOn: getToday() };
   storeItem(getQuestionKey(grading.id), formatAnswers({ ...saved, latest: answer, ...day }));
 }

@@ -29,18 +29,26 @@ export function groupOldAnswerKeys(keys: Iterable<string>): ReadonlyMap<string, 
   return groups;
 }
 
+type Read = (key: string) => string | null | undefined;
+
+const readDays = (id: string, read: Read) => ({
+  rightOn: read(`${getOldAnswersKey(id)}:right-on`) ?? undefined,
+  wrongOn: read(`${getOldAnswersKey(id)}:wrong-on`) ?? undefined,
+});
+
+/** Returns a record with only a question's days, or null if it has none. */
+export function convertDays(id: string, read: Read): string | null {
+  const days = readDays(id, read);
+  return (days.rightOn ?? days.wrongOn) === undefined ? null : formatAnswers(days);
+}
+
 /**
  * Returns a question's answers in today's format, or null if it has none.
  *
  * @param answeredBy The first answer's time if none is stored, or 0 if that's unknown too.
  */
-export function convertAnswers(
-  id: string,
-  read: (key: string) => string | null | undefined,
-  answeredBy: number,
-): string | null {
-  const key = getOldAnswersKey(id);
-  const answers = /^(\d+) (\d+)$/.exec(read(key) ?? "");
+export function convertAnswers(id: string, read: Read, answeredBy: number): string | null {
+  const answers = /^(\d+) (\d+)$/.exec(read(getOldAnswersKey(id)) ?? "");
   if (answers === null) return null;
   const first = Number(answers[1]);
   const time = Number.parseInt(read(`${timePrefix}${id}:${first}`) ?? "", 10);
@@ -48,7 +56,6 @@ export function convertAnswers(
     first,
     firstAt: Number.isNaN(time) ? answeredBy : time,
     latest: Number(answers[2]),
-    rightOn: read(`${key}:right-on`) ?? undefined,
-    wrongOn: read(`${key}:wrong-on`) ?? undefined,
+    ...readDays(id, read),
   });
 }
