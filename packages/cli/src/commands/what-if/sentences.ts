@@ -78,12 +78,14 @@ const formatError = (error: number): string => {
   return percent === 0 ? "accurate to within 1%" : `${percent}% too ${error < 0 ? "low" : "high"}`;
 };
 
+const formatSampling = (heldBackBy: WhatIf["recorded"]["heldBackBy"]): string =>
+  heldBackBy === "10 minutes" ? "10 of every 30 minutes" : `every third ${heldBackBy}`;
+
 /** Describes the model's accuracy on the holdout data. */
 export const formatAccuracy = (check: ModelCheck, { heldBackMinutes, heldBackBy }: WhatIf["recorded"]): string => {
-  const sampling = heldBackBy === "10 minutes" ? "10 of every 30 minutes" : `every third ${heldBackBy}`;
   const minutes = Math.round(heldBackMinutes).toLocaleString("en");
   return (
-    `On the ${minutes} held-out minutes (${sampling}), the model predicted ${formatSuccess(check.said)} and the actual rate was ` +
+    `On the ${minutes} held-out minutes (${formatSampling(heldBackBy)}), the model predicted ${formatSuccess(check.said)} and the actual rate was ` +
     `${formatSuccess(check.was)}. At peak load, its ${formatPercentile(check.share)} was ${formatError(check.latencyError)}.`
   );
 };
@@ -102,6 +104,14 @@ export function formatCaveat(caveat: Caveat, { recorded }: WhatIf, scenario: Sce
       return `The load barely changes (${formatRate(caveat.quietest)} to ${formatRate(caveat.busiest)}), so the history doesn't show the effect of more load. Add quieter or busier periods.`;
     case "no-spread":
       return "The history doesn't show the latency distribution. It needs a histogram or two percentiles, such as p50 and p95, with at least 20 requests per minute.";
+    case "wide-spread":
+      return `At low load, the latency percentiles range from ${formatTime(caveat.low)} to ${formatTime(caveat.high)}, which is too wide to model. Check each latency's unit, or export fast and slow endpoints separately.`;
+    case "too-large":
+      return `At ${formatRate(recorded.busiest)} and ${formatTime(caveat.latency)} each, over a million requests would be in progress at once, which is too many to model. Check --numbers and each latency's unit.`;
+    case "no-holdout":
+      return `The model can't be validated, because the held-out periods (${formatSampling(recorded.heldBackBy)}) have no requests or no latencies. Use a history without those gaps.`;
+    case "no-successes":
+      return `No request succeeds in the model at the recorded peak of ${formatRate(recorded.busiest)}. Check that the errors only count failed requests, and use a period when the service was up.`;
     case "no-limit-seen":
       return (
         `Latency ${caveat.busy < minLatencyGrowth * caveat.quiet ? "barely grows" : "grows"} with load: ${formatPercentile(caveat.share)} is ${formatTime(caveat.quiet)} at ${formatRate(caveat.quietest)} and ${formatTime(caveat.busy)} at ${formatRate(caveat.busiest)}. ` +

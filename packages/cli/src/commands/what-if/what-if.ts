@@ -53,6 +53,22 @@ function deriveServiceName({ service, history }: WhatIfOptions): string {
   return /^[A-Za-z]/.test(sanitized) ? sanitized : "service";
 }
 
+/** Rejects a concurrency or timeout with which the service couldn't have served the traffic that it did. */
+function assertFlagsFitHistory({ doubts, recorded }: WhatIf, options: WhatIfOptions): void {
+  const flags = (["servers", "timeout"] as const).flatMap((flag) =>
+    options[flag] === undefined ? [] : `--${flag} ${options[flag]}`,
+  );
+  if (flags.length === 0 || recorded.success === 0 || !doubts.some(({ kind }) => kind === "no-successes")) return;
+  const peak = Math.round(recorded.busiest).toLocaleString("en");
+  const hint =
+    options.numbers === "rates"
+      ? "If each row has a total instead of a rate per second, use --numbers counts. Otherwise, check"
+      : "Check";
+  throw new UserError(
+    `${options.history.join(", ")}: The history peaks at ${peak} requests per second, but with ${flags.join(" and ")}, none of them would succeed. ${hint} the latencies' units, and raise or remove ${flags.length === 1 ? "that flag" : "those flags"}.`,
+  );
+}
+
 async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitStatus): Promise<void> {
   const { thousands } = options;
   const numbers = parseNumberKind(options.numbers);
@@ -100,6 +116,7 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
   const known = { name, dependency, instances, servers, timeout, attempts };
   const prediction: WhatIf = whatIf({ records: traffic.records, known, load, change, objective });
   progress.clear();
+  assertFlagsFitHistory(prediction, options);
   const scenario = {
     name,
     load,

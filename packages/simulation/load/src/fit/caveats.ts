@@ -1,9 +1,10 @@
 import { naturalLogarithm } from "@fieldbook/kernel";
 import type { Calibrated } from "./calibrate.ts";
 import type { ModelCheck } from "./check-model.ts";
-import { pickQuantile } from "./check-model.ts";
+import { hasPeakLatency, pickQuantile } from "./check-model.ts";
 import type { KnownFacts } from "./known-facts.ts";
 import { interpolateTime } from "./points.ts";
+import { fitServiceTime } from "./queue-latency.ts";
 import type { RecordingSummary } from "./recording-summary.ts";
 import type { Level } from "./traffic.ts";
 
@@ -14,6 +15,14 @@ export type Caveat =
   | { readonly kind: "steady-load"; readonly quietest: number; readonly busiest: number }
   /** There are fewer than two percentiles. */
   | { readonly kind: "no-spread" }
+  /** The percentiles are too far apart for one distribution. Times are in µs. */
+  | { readonly kind: "wide-spread"; readonly low: number; readonly high: number }
+  /** The load and the latency imply too many concurrent requests to fit. The latency is in µs. */
+  | { readonly kind: "too-large"; readonly latency: number }
+  /** The held-out periods have no requests or no latencies. */
+  | { readonly kind: "no-holdout" }
+  /** No request succeeds in the model at the recorded peak load. */
+  | { readonly kind: "no-successes" }
   /** Latency doesn't increase with load. Times are in µs. */
   | {
       readonly kind: "no-limit-seen";
@@ -37,10 +46,17 @@ const minMinutes = 120;
 /** The minimum ratio between the highest and lowest load. */
 const minGrowth = 1.3;
 
+/** The widest log-normal distribution to fit. Its p95 is about 3,700 times its median. */
+const maxSigma = 5;
+
+/** The time that a fit takes grows with the concurrency. */
+const maxConcurrency = 1_000_000;
+
 /** Returns the reasons not to fit a model at all. */
 export function listCaveatsBeforeFit(
   recorded: RecordingSummary,
   levels: readonly Level[],
+  heldBack: readonly Level[],
   known: KnownFacts,
 ): readonly Caveat[] {
   const { minutes, quietest, busiest } = recorded;
@@ -49,6 +65,13 @@ export function listCaveatsBeforeFit(
   if (known.servers === undefined && busiest < minGrowth * quietest) {
     return [{ kind: "steady-load", quietest, busiest }];
   }
+  // The fit starts from the lowest load. At higher loads, queueing can widen the spread.
+  const { points: unloaded } = levels[0]!;
+  if ((fitServiceTime(unloaded)?.sigma ?? 0) > maxSigma)
+    return [{ kind: "wide-spread", low: unloaded[0]!.time, high: unloaded.at(-1)!.time }];
+  const latency = unloaded[0]!.time;
+  if ((busiest * latency) / 1_000_000 > maxConcurrency) return [{ kind: "too-large", latency }];
+  if (!hasPeakLatency(heldBack)) return [{ kind: "no-holdout" }];
   return [];
 }
 

@@ -30,8 +30,21 @@ const worstLimit = 0.35;
 
 const logarithm = (ratio: number): number => (ratio > 0 ? naturalLogarithm(ratio) : NaN);
 
-/** Validates a model against load levels that it wasn't fitted on. */
-export function checkModel(calibrated: Calibrated, levels: readonly Level[], seeds: number): ModelCheck {
+/** The number of busiest levels that count as peak load. */
+const peakLevels = 3;
+
+/** Whether these levels have a latency at peak load that a model can be compared with. */
+export function hasPeakLatency(levels: readonly Level[]): boolean {
+  const quantile = pickQuantile(levels);
+  return levels.slice(-peakLevels).some(({ points }) => interpolateTime(points, quantile) > 0);
+}
+
+/**
+ * Validates a model against load levels that it wasn't fitted on.
+ *
+ * @returns Undefined if the model has no latency to compare, because none of its requests succeed at peak load.
+ */
+export function checkModel(calibrated: Calibrated, levels: readonly Level[], seeds: number): ModelCheck | undefined {
   const quantile = pickQuantile(levels);
   const { success, levels: simulated } = predictOutcome(calibrated, calibrated.graph, levels, {
     factor: 1,
@@ -49,7 +62,8 @@ export function checkModel(calibrated: Calibrated, levels: readonly Level[], see
   const quantileErrors = simulated.map((points, index) =>
     logarithm(interpolateTime(points, quantile) / interpolateTime(levels[index]!.points, quantile)),
   );
-  const busiest = quantileErrors.slice(-3).filter((error) => !Number.isNaN(error));
+  const busiest = quantileErrors.slice(-peakLevels).filter((error) => !Number.isNaN(error));
+  if (busiest.length === 0) return undefined;
   const latencyError = naturalExponential(busiest.reduce((sum, error) => sum + error, 0) / busiest.length) - 1;
   const worst = errors.flat().reduce((a, b) => (Math.abs(b) > Math.abs(a) ? b : a), 0);
   const errorRateGap = Math.abs(success.mean - actual);

@@ -117,14 +117,17 @@ export function whatIf({ records, known, load, change, objective }: WhatIfOption
   const allLevels = buildLevels(records);
   const recorded = summarize(allLevels, buildLevels(records, true)[0]?.rate ?? 0, split);
   const fitted = buildLevels(split.fitted, true);
-  const earlyCaveats = listCaveatsBeforeFit(recorded, fitted, known);
+  const heldBack = buildLevels(split.heldBack);
+  const earlyCaveats = listCaveatsBeforeFit(recorded, fitted, heldBack, known);
   if (earlyCaveats.length > 0)
     return { recorded, calibrated: undefined, check: undefined, doubts: earlyCaveats, answer: undefined };
   const calibrated = calibrate(fitted, known);
   if (calibrated === undefined) {
     return { recorded, calibrated, check: undefined, doubts: [{ kind: "no-spread" }], answer: undefined };
   }
-  const check = checkModel(calibrated, buildLevels(split.heldBack), fewSeeds);
+  const check = checkModel(calibrated, heldBack, fewSeeds);
+  if (check === undefined)
+    return { recorded, calibrated, check, doubts: [{ kind: "no-successes" }], answer: undefined };
   const caveats = listCaveatsAfterFit(calibrated, check, fitted, known);
   if (caveats.length > 0) return { recorded, calibrated, check, doubts: caveats, answer: undefined };
   const options = { factor: load, seeds: calibrated.attempts > 1 ? seedsWithRetries : seeds, quantile: recorded.share };
