@@ -41,7 +41,9 @@ interface CommandResult {
 }
 
 function exec(program: string, args: readonly string[], cwd = dir): CommandResult {
-  const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: "utf8" });
+  // `verify` reads the server's data, so it mustn't find the developer's own.
+  const env = { ...process.env, FIELDBOOK_DATA: join(cwd, "server-data") };
+  const { status, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: "utf8" });
   return { code: status, out: stdout, err: stderr };
 }
 
@@ -103,7 +105,8 @@ it("lists every scenario, and verifies a claim about one", () => {
   const scenario = /^Chapter scenarios.*\n {2}(\S+)/m.exec(out)![1]!;
   expect(runFieldbook("run", scenario).out).toContain("trace ");
   const claim = new RegExp(`(\\S+) \\(${scenario}\\)`).exec(out)![1]!;
-  expect(runFieldbook("verify", claim, "--threads", "1").out).toContain("1 of 1 claims verified");
+  const verified = runFieldbook("verify", claim, "--threads", "1");
+  expect(verified.out, verified.err).toContain("1 of 1 claims verified");
   expect(runFieldbook("verify", "--changed").out).toContain("Nothing to verify");
 });
 
@@ -300,10 +303,19 @@ it.each([
   expect([code, err.trim().split("\n")]).toEqual([2, [expect.stringMatching(hint)]]);
 });
 
+const olderNode = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "20.0.0" })';
+
 it.each(["serve", "data backup -o old.backup"])("says in one line that `%s` needs a newer Node", (line) => {
-  const olderNode = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "20.0.0" })';
   const { code, err } = exec(node, ["--import", olderNode, command, ...line.split(" ")]);
   expect([code, err]).toEqual([2, expect.stringMatching(/^.* needs Node 24 or later, but this is Node 20\.0\.0\.\n$/)]);
+});
+
+it("says that `verify` needs a newer Node to replay the counterexamples in a server's data", () => {
+  const host = join(dir, "host");
+  mkdirSync(join(host, "server-data"), { recursive: true });
+  writeFileSync(join(host, "server-data", "fieldbook.sqlite"), "The version check comes before this is read.");
+  const { code, err } = exec(node, ["--import", olderNode, command, "verify", "abd-is-linearizable"], host);
+  expect([code, err]).toEqual([2, expect.stringMatching(/No verdict.* needs Node 24 or later/)]);
 });
 
 it("checks the arguments of `edition new`", () => {

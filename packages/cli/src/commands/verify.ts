@@ -16,7 +16,7 @@ import { withFigure } from "@fieldbook/site/static";
 import type { Command } from "commander";
 import { loadClaims, loadCurrentClaims } from "../load-claims.ts";
 import type { Environment, ExitCode, ExitStatus } from "../command-line.ts";
-import { assertClone } from "../requirements.ts";
+import { assertClone, assertServerNode } from "../requirements.ts";
 import type { Terminal } from "../terminal.ts";
 import { createProgressLine, isUserError, UserError } from "../terminal.ts";
 import { createUnknownNameError } from "../unknown-name.ts";
@@ -44,8 +44,9 @@ export async function replayDisputes(
   environment: Environment,
 ): Promise<readonly Dispute[] | undefined> {
   const { readSettings, replayDisputed } = await import("@fieldbook/server");
-  const { assertTeamStore, findStore } = await import("@fieldbook/server/startup");
+  const { assertTeamStore, findStore, hasSqliteFile } = await import("@fieldbook/server/startup");
   const settings = readSettings(environment);
+  if (hasSqliteFile(settings.dataDir)) assertServerNode("Reading server data");
   // A team's data may be missing because of a setting, which has to be reported.
   await assertTeamStore(settings);
   if ((await findStore(settings)) === undefined) return undefined;
