@@ -9,24 +9,35 @@ my $reports = '/usr/local/lib/client-errors';
 my ($client) = $ARGV[0] =~ m{([^/]+)$};
 my $is_psql = $client eq 'psql';
 
-my $psql_location = qr/psql:.*?:\d+: /;
-my $psql_error = qr/^$psql_location?(ERROR:  .*|(?:error: )?invalid command \\.*)|^${psql_location}error: (.*)/;
-
-# LOADING, BUSY, and the like aren't here, since they only mean "try again."
+# LOADING, BUSY, and the like aren't here, since they only mean "try again." Nor is a refused connection.
 my $redis_codes = join '|', qw(ERR WRONGTYPE NOAUTH WRONGPASS NOPERM OOM READONLY MISCONF NOSCRIPT EXECABORT MOVED
   CROSSSLOT NOGROUP BUSYGROUP BUSYKEY NOREPLICAS);
-my $redis_error = qr/^(?:\(error\) |ERROR,"|error:")((?:$redis_codes) .*?)"?$|^(Invalid argument\(s\))$/;
 my $redis_raw_error = qr/^(?:$redis_codes) /;
 
-my $not_understood = $is_psql
-  ? qr/^(?:ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command)|(?:error: )?invalid command)/
-  : qr/^(?:ERR (?:unknown (?:command|subcommand|option)|wrong number of arguments|syntax error)|Invalid argument)/i;
+# Each pattern matches a line of output, and captures its message.
+my @errors = $is_psql
+  ? (
+    qr/^(?:psql:.*?:\d+: )?(ERROR:  .*)/,
+    qr/^psql:.*?:\d+: error: (.*)/,
+    qr/^(invalid command \\.*)/,
+    qr/^\S*psql: (?:error: )?((?:unrecognized|invalid) option .*|could not translate host name .*)/,
+  )
+  : (
+    qr/^(?:\(error\) |ERROR,"|error:")((?:$redis_codes) .*?)"?$/,
+    qr/^(Invalid argument\(s\)|Unrecognized option or bad number of args .*)$/,
+    qr/^(Could not connect to \w+ at \S+ (?:Name or service not known|Temporary failure in name resolution))/,
+  );
+
+# These messages mean that a command wasn't understood, whatever state the server is in.
+my $not_understood = join '|', '(?:unrecognized|invalid) (?:option|command|argument)',
+  'ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command)',
+  'ERR (?:unknown (?:command|subcommand|option)|wrong number of arguments|syntax error)';
 
 my %is_reported;
 
 sub report {
   my ($message) = @_;
-  my $kind = $message =~ $not_understood ? 'invalid' : 'rejected';
+  my $kind = $message =~ /^(?:$not_understood)/i ? 'invalid' : 'rejected';
   return if ($kind eq 'rejected' && $ENV{REHEARSAL_MAY_FAIL}) || $is_reported{$kind}++;
   open my $file, '>>', $reports or die "$reports: $!\n";
   print $file "$ENV{REHEARSAL_STEP} $kind $client ", substr($message, 0, 500), "\n";
@@ -43,7 +54,7 @@ sub scan_line {
   report($previous_suspect) if defined $previous_suspect && $line eq '';
   $previous_suspect = !$is_psql && $line =~ $redis_raw_error ? $line : undef;
   $first_suspect //= $previous_suspect;
-  report($1 // $2) if $line =~ ($is_psql ? $psql_error : $redis_error);
+  report($_) for map { $line =~ $_ } @errors;
 }
 
 # Scans each whole line of a stream. An error starts a line, so only the start of an unfinished one is kept.
