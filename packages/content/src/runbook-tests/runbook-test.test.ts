@@ -131,6 +131,7 @@ it.each([
   ["pages/postmortems/locked.md", "send", "send twice"],
   ["pages/postmortems/locked.md", "\nlist\n", "\nlist all\n"],
   ["pages/postmortems/locked.md", "hosts=a", "hosts=b"],
+  ["pages/postmortems/locked.md", "hosts=a", "hosts=a data-loss=permanent"],
   ["pages/postmortems/queue/worker.py", "work", "sleep"],
 ])("drops a pass on a team's own system when %s has %j changed", (changedFile, before, after) => {
   const blocks = "~~~sh fault setup\nstart\n~~~\n\n~~~sh fault request\nsend\n~~~\n\n~~~sh fault stored\nlist\n~~~\n";

@@ -27,6 +27,7 @@ it.each([
   ["history that the fault removed", "a b", { atAlert: "" }, undefined],
   ["history that the fault removed, and the fix restored", "old a b", { atAlert: "" }, true],
   ["history that the fault removed, and a purged queue", "a", { atAlert: "" }, false],
+  ["history that the fault removed, and a replayed job", "a a b", { atAlert: "" }, false],
   ["a loss that the author declared", "a b", { atAlert: "", isLossPermanent: true }, true],
   ["the player's own loss, beside a declared one", "a", { atAlert: "", isLossPermanent: true }, false],
   ["a block that only prints the latest IDs", "a b", { windowSize: 2 }, undefined],

@@ -97,7 +97,9 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
 
   it("only passes a fix that restores the records that the fault hid", async () => {
     const file = buildQueue({ fault: "touch /srv/stuck; mv /srv/done /srv/hidden; touch /srv/done" });
-    expect((await fix(file, `rm /srv/hidden; ${unstick}`)).problems).toEqual({ "nothing lost": "unknown" });
+    const { problems, unchecked } = await fix(file, `rm /srv/hidden; ${unstick}`);
+    expect(problems).toEqual({ "nothing lost": "unknown" });
+    expect(unchecked).not.toContain("didn't require");
     expect((await fix(file, `cat /srv/hidden >> /srv/done; ${unstick}`)).problems).toEqual({});
   });
 
@@ -107,6 +109,16 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     expect(run.verdict).toBe("passed");
     expect(run.unchecked).toContain("the 1 stored ID that the fault removed");
   });
+
+  it.skipIf(listMissingPackages(["redis-server"]).length > 0)(
+    "gives no verdict to a fix with a command that Redis didn't understand",
+    async () => {
+      const redis = addService("two", "redis", "exec redis-server --protected-mode no");
+      const file = buildQueue({ setup: `${queue.setup}\n${redis}` });
+      const { verdict, outcome, steps } = await fix(file, `${unstick}; redis-cli -h two scann 0 | wc -l`);
+      expect([verdict, outcome, steps[0]!.failed]).toEqual(["unknown", "restored", expect.stringContaining("scann")]);
+    },
+  );
 
   it("fails a fix that only drops jobs that were already waiting at the alert", async () => {
     const { problems } = await fix(buildQueue(), `set -- /srv/queue/*; rm "$1" "$2"; ${unstick}`);

@@ -116,6 +116,11 @@ describe.skipIf(!canRun)("a step's clients", () => {
     ]);
   });
 
+  it("fail a step for an invalid command that follows an error that Expect allows", async () => {
+    const [step] = await follow(`${fence("redis-cli GET jobs; redis-cli scann 0; echo ok")}\nExpect \`ok\`.\n`);
+    expect(step!.failed).toContain(unknownCommand);
+  });
+
   it("fail a step that only stopped because of an invalid command", async () => {
     const stop = async (command: string) =>
       (await follow(fence(`redis-cli ${command}; echo 'STOP: call the owner'`)))[0]!.failed;
