@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { resetProgress } from "../course/progress-file.ts";
+import { formatAnswers, getQuestionKey } from "../practice/saved-answers.ts";
 import { answer, readAnswers } from "./answers.fixture.ts";
 import type { TestBrowser } from "./sync.fixture.ts";
 import { createAccount, createBrowser, loseResponse, useTestClock } from "./sync.fixture.ts";
@@ -36,6 +37,17 @@ it("keeps the earlier time if two browsers give the same first answer, so that a
   answer(c, 0);
   const merged = await syncAll([a, c, b]);
   expect(merged.map((answers) => answers?.split(" ")[0])).toEqual(["0", "0", "0"]);
+});
+
+it("corrects a first answer's time for a wrong clock if the question already had a day", async () => {
+  const account = createAccount();
+  const a = createBrowser(account, {}, hour);
+  const b = createBrowser(account);
+  a.edit(getQuestionKey("a"), formatAnswers({ rightOn: "2027-01-01" }));
+  await syncAll([a, b]);
+  answer(a, 0);
+  answer(b, 2);
+  expect(await syncAll([a, b])).toEqual(["0 2", "0 2"]);
 });
 
 const step = fc.record({

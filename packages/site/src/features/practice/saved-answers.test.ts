@@ -74,6 +74,14 @@ it("exports and resets the days with the answers", () => {
   expect(getStanding(question)).toBe("known");
 });
 
+it("imports the answers to a question that only has a day in this browser", () => {
+  answerAt("01T09:00", 0);
+  const file = exportProgress(localStorage);
+  localStorage.setItem(key, formatAnswers({ rightOn: "2027-03-02" }));
+  importProgress(localStorage, file);
+  expect(loadAnswers(question)).toMatchObject({ first: 0, wrongOn: "2027-03-01", rightOn: "2027-03-02" });
+});
+
 it("retires a miss in both browsers if one gets it right a day after the other missed it", async () => {
   const account = createAccount();
   const browsers = [createBrowser(account), createBrowser(account)];
