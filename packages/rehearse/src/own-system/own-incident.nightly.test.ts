@@ -120,6 +120,11 @@ describe.skipIf(!canRun)("a team's own system (needs Linux)", { concurrent: true
     },
   );
 
+  it("blames a file that declares a loss, but can't show what the fault left", async () => {
+    const file = buildQueue({ fault: "touch /srv/stuck; rm /srv/done" }, "data-loss=permanent");
+    await expect(fix(file, `touch /srv/done; ${unstick}`)).rejects.toThrow("The stored block fails after the fault");
+  });
+
   it("fails a fix that only drops jobs that were already waiting at the alert", async () => {
     const { problems } = await fix(buildQueue(), `set -- /srv/queue/*; rm "$1" "$2"; ${unstick}`);
     expect(problems).toEqual({ "nothing lost": "failed" });

@@ -174,6 +174,11 @@ function assertKnownNames({ mayChange }: OwnIncidentFile, fault: Block, services
 async function recordStored({ file, customers }: OwnSystem, beforeFault: IdCounts): Promise<Baseline> {
   const { ledger } = customers;
   const read = file.stored && (await customers.readStored());
+  if (read !== undefined && "failure" in read && file.isLossPermanent) {
+    const { line, reason } = read.failure;
+    const hint = `With data-loss=permanent, it has to show which IDs are left. Its last error was: ${reason}`;
+    throw createBlockError({ path: file.path, line }, "The stored block fails after the fault", hint);
+  }
   if (read === undefined || "failure" in read) return { beforeFault, atAlert: undefined, removed: new Set() };
   const printed = ledger.entries.filter((entry) => entry.state !== "rejected" && !ledger.backlog.has(entry));
   const removed = [...beforeFault.keys(), ...printed.map(({ id }) => id)].filter((id) => !read.ids.has(id));
