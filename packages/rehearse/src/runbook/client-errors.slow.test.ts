@@ -53,7 +53,15 @@ describe.skipIf(!canRun)("a step's clients", () => {
     ["redis-cli scann 0 || true", unknownCommand],
     ["if redis-cli scann 0 | grep -q cart; then :; fi", unknownCommand],
     ["redis-cli CONFIG SET maxmemroy 1gb || true", "Unknown option"],
-    ["redis-cli GET || true", "wrong number of arguments"],
+    ["redis-cli EVAL 'retrun 1' 0 || true", "Error compiling script"],
+    ["redis-cli -n 99 DBSIZE", "out of range"],
+    ["redis-cli -a secret PING", "ERR AUTH"],
+    ["printf 'MULTI\\nGET jobs\\nEXEC\\n' | redis-cli --no-raw", wrongType],
+    ["psql -d shpo -c 'SELECT 1' | xargs -r echo", 'database "shpo" does not exist'],
+    ["psql -f none.sql 2> out | cat", "none.sql: No such file"],
+    [String.raw`psql <<< '\i none.sql'`, "none.sql: No such file"],
+    [String.raw`psql <<< "\copy (SELECT 1) TO '/none/backup.csv'"`, "backup.csv: No such file"],
+    [String.raw`psql <<< 'SELECT 1 WHERE false \gset'`, "no rows returned"],
     ["redis-cli --bigkeyz 2>&1 | tail || true", "Unrecognized option"],
     ["redis-cli -h none PING 2> out | cat", "Could not connect"],
     ["psql --lisst 2>&1 | tail || true", "unrecognized option"],
@@ -62,7 +70,7 @@ describe.skipIf(!canRun)("a step's clients", () => {
     ["ssh db1 'sudo -u redis timeout 9 redis-cli -h app GET jobs > out'", wrongType],
     ["echo jobs | xargs redis-cli GET > out", wrongType],
     ["redis-cli -e GET jobs 2> out | cat", wrongType],
-    ["echo GET jobs | redis-cli --pipe 2>&1 | cat", wrongType],
+    ["echo GET jobs | redis-cli --pipe 2>&1 | cat", "errors: 1"],
     ["redis-cli --no-raw GET jobs > out", wrongType],
     ["redis-cli --csv GET jobs > out", wrongType],
     ["redis-cli --json GET jobs > out", wrongType],
@@ -92,6 +100,10 @@ describe.skipIf(!canRun)("a step's clients", () => {
     "ssh db1 redis-cli -h app GET jobs || true",
     "! psql -c 'TABLE ordrs'\npsql -c 'SELECT 1'",
     "redis-cli LRANGE log 0 -1",
+    "redis-cli --scan --pattern none | xargs redis-cli DEL || true",
+    'for try in 1 2; do psql -c "SELECT 1/($try-1)" && break; done',
+    "sh -c 'redis-cli -s none PING; psql -h /none -l; true'",
+    "timeout -s INT 0.5 redis-cli --latency-history | cat",
     "sh -c 'redis-cli -p 1 PING; psql -p 1 -l; true'",
     "redis-cli PING; printf 'ERR unknown command\\n\\n'",
     `psql -Atc "SELECT 'ERROR:  in a row'" | cat`,
@@ -119,6 +131,11 @@ describe.skipIf(!canRun)("a step's clients", () => {
   it("fail a step for an invalid command that follows an error that Expect allows", async () => {
     const [step] = await follow(`${fence("redis-cli GET jobs; redis-cli scann 0; echo ok")}\nExpect \`ok\`.\n`);
     expect(step!.failed).toContain(unknownCommand);
+  });
+
+  it("fail the last step for an error that its background job gets later", async () => {
+    const [step] = await follow(fence("nohup psql -c 'SELECT pg_sleep(1)' -c 'TABLE ordrs' > out 2>&1 &"));
+    expect(step!.failed).toBe(noTable);
   });
 
   it("fail a step that only stopped because of an invalid command", async () => {

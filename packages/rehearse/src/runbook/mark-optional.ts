@@ -5,6 +5,7 @@
  *     drop_index || true     REHEARSAL_MAY_FAIL=1 drop_index || true
  *     until is_up; do …      until REHEARSAL_MAY_FAIL=1 is_up; do …
  */
+import { basename } from "node:path";
 import { parse } from "unbash";
 import type { SyntaxNode } from "unbash";
 import { mayFailMark } from "../sandbox/client-errors.ts";
@@ -13,16 +14,24 @@ import { isNegated, listChildren } from "../shell-syntax.ts";
 const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break"]);
 
 /** Whether a command after `||` lets the step go on. `|| exit 1` and `|| echo 'STOP: no'` mean that the error matters. */
-const isFallback = (node: SyntaxNode): boolean =>
-  node.type === "Command" &&
-  fallbacks.has(node.name?.value ?? "") &&
-  !node.args.some(({ text }) => text.includes("STOP:"));
+function isFallback(node: SyntaxNode): boolean {
+  if (node.type === "BraceGroup") return node.body.commands.every(({ command }) => isFallback(command));
+  if (node.type !== "Command") return false;
+  // An assignment, as in `|| count=0`.
+  if (node.name === undefined) return true;
+  if (node.name.value === "return") return node.args[0]?.text === "0";
+  return fallbacks.has(basename(node.name.value)) && !node.args.some(({ text }) => text.includes("STOP:"));
+}
+
+/** `attempt && break` is a retry loop's condition. */
+const allowsFailure = (operator: string | undefined, next: SyntaxNode): boolean =>
+  operator === "||" ? isFallback(next) : next.type === "Command" && next.name?.value === "break";
 
 /** Lists the children that are a condition, are negated, or have a fallback. */
 function listOptionalChildren(node: SyntaxNode): readonly (SyntaxNode | undefined)[] {
   if (isNegated(node)) return listChildren(node);
   if (node.type !== "AndOr") return "clause" in node ? [node.clause] : [];
-  const last = node.commands.findLastIndex((next, index) => node.operators[index - 1] === "||" && isFallback(next));
+  const last = node.commands.findLastIndex((next, index) => allowsFailure(node.operators[index - 1], next));
   return last === -1 ? [] : node.commands.slice(0, last);
 }
 

@@ -9,29 +9,30 @@ my $reports = '/usr/local/lib/client-errors';
 my ($client) = $ARGV[0] =~ m{([^/]+)$};
 my $is_psql = $client eq 'psql';
 
-# LOADING, BUSY, and the like aren't here, since they only mean "try again." Nor is a refused connection.
 my $redis_codes = join '|', qw(ERR WRONGTYPE NOAUTH WRONGPASS NOPERM OOM READONLY MISCONF NOSCRIPT EXECABORT MOVED
-  CROSSSLOT NOGROUP BUSYGROUP BUSYKEY NOREPLICAS);
-my $redis_raw_error = qr/^(?:$redis_codes) /;
+  CROSSSLOT NOGROUP BUSYGROUP BUSYKEY NOREPLICAS NOTBUSY UNKILLABLE);
 
-# Each pattern matches a line of output, and captures its message.
+# The errors that a client can print and still exit with 0. Each pattern matches a line, and captures its message.
 my @errors = $is_psql
   ? (
     qr/^(?:psql:.*?:\d+: )?(ERROR:  .*)/,
     qr/^psql:.*?:\d+: error: (.*)/,
-    qr/^(invalid command \\.*)/,
-    qr/^\S*psql: (?:error: )?((?:unrecognized|invalid) option .*|could not translate host name .*)/,
+    # Without -f, psql's own errors have no prefix.
+    qr/^(invalid command \\.*|\\\w+: .*|.* returned for \\gset|\S+: (?:No such file or directory|Is a directory))$/,
   )
   : (
-    qr/^(?:\(error\) |ERROR,"|error:")((?:$redis_codes) .*?)"?$/,
-    qr/^(Invalid argument\(s\)|Unrecognized option or bad number of args .*)$/,
-    qr/^(Could not connect to \w+ at \S+ (?:Name or service not known|Temporary failure in name resolution))/,
+    qr/^(?:[ \d)]*\(error\) |ERROR,"|error:"|(?:SELECT \d+|AUTH) failed: )((?:$redis_codes) .*?)"?$/,
+    qr/^(Invalid argument\(s\))$/,
   );
 
 # These messages mean that a command wasn't understood, whatever state the server is in.
-my $not_understood = join '|', '(?:unrecognized|invalid) (?:option|command|argument)',
+my $not_understood = join '|', '(?:\S*psql: )?(?:unrecognized|invalid) (?:option|command|argument)',
   'ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command)',
-  'ERR (?:unknown (?:command|subcommand|option)|wrong number of arguments|syntax error)';
+  'ERR (?:unknown (?:command|subcommand|option)|syntax error|Error compiling script)';
+
+# These mean that the server is down or starting. A script may be waiting for it, so they aren't recorded.
+my $unavailable = join '|', 'Connection refused', 'Connection reset', 'closed the connection', 'No route to host',
+  '(?:on socket|connect to \w+ at) .* No such file', 'FATAL:  the database system is', '^(?:LOADING|BUSY) ';
 
 my %is_reported;
 
@@ -44,23 +45,22 @@ sub report {
   close $file or die "$reports: $!\n";
 }
 
-# In its default format, redis-cli prints an error as it would a value, apart from a blank line after it. With -e or
-# --pipe, it exits with 1 instead. So these are the previous line and the first line that may turn out to be an error.
-my ($previous_suspect, $first_suspect);
+my $previous_line = '';
 
 sub scan_line {
   my ($line) = @_;
   $line =~ s/\e\[[\d;]*m//g;
-  report($previous_suspect) if defined $previous_suspect && $line eq '';
-  $previous_suspect = !$is_psql && $line =~ $redis_raw_error ? $line : undef;
-  $first_suspect //= $previous_suspect;
   report($_) for map { $line =~ $_ } @errors;
+  # In its default format, redis-cli prints an error as it would a value, apart from a blank line after it.
+  report($previous_line) if $line eq '' && !$is_psql && $previous_line =~ /^(?:$redis_codes) /;
+  $previous_line = $line;
 }
 
 # Scans each whole line of a stream. An error starts a line, so only the start of an unfinished one is kept.
 sub scan {
   my ($stream, $chunk) = @_;
   my @lines = split /\n/, $stream->{unfinished} . $chunk, -1;
+  $stream->{tail} = substr $stream->{tail} . $chunk, -1000;
   $stream->{unfinished} = substr pop @lines, 0, 1000;
   scan_line($_) for @lines;
 }
@@ -79,7 +79,8 @@ if ($pid == 0) {
 }
 close $_->{to} for @streams;
 $| = 1;
-$SIG{$_} = sub { kill $_[0], $pid } for qw(HUP INT TERM);
+my $was_interrupted;
+$SIG{$_} = sub { $was_interrupted = kill $_[0], $pid } for qw(HUP INT TERM);
 
 while (my @open = grep { !$_->{has_ended} } @streams) {
   my $ready = '';
@@ -97,5 +98,9 @@ while (my @open = grep { !$_->{has_ended} } @streams) {
 
 waitpid $pid, 0;
 my ($status, $signal) = ($? >> 8, $? & 127);
-report($first_suspect) if defined $first_suspect && $status == 1;
+# The step never sees this status if the client is before a pipe. The last stream has standard error.
+if ($status != 0 && !$was_interrupted && $streams[-1]{tail} !~ /$unavailable/m) {
+  my @lines = grep { /^\S/ && !/Try .*--help/ } split /\n/, $streams[-1]{tail};
+  report($lines[-1] // "exit status $status");
+}
 exit($signal ? 128 + $signal : $status);
