@@ -9,7 +9,7 @@ import { basename } from "node:path";
 import { parse } from "unbash";
 import type { SyntaxNode } from "unbash";
 import { mayFailMark } from "../sandbox/client-errors.ts";
-import { isNegated, listChildren } from "../shell-syntax.ts";
+import { isNegated, isSearch, listChildren } from "../shell-syntax.ts";
 
 const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break"]);
 
@@ -32,7 +32,8 @@ function listOptionalChildren(node: SyntaxNode): readonly (SyntaxNode | undefine
   if (isNegated(node)) return listChildren(node);
   if (node.type !== "AndOr") return "clause" in node ? [node.clause] : [];
   const last = node.commands.findLastIndex((next, index) => allowsFailure(node.operators[index - 1], next));
-  return last === -1 ? [] : node.commands.slice(0, last);
+  // In `probe | grep -q OOM && echo full`, the search is a condition.
+  return node.commands.slice(0, -1).filter((command, index) => index < last || isSearch(command));
 }
 
 function listMarkPositions(node: SyntaxNode, isOptional: boolean): readonly number[] {
