@@ -11,7 +11,7 @@
  */
 import { parse } from "unbash";
 import type { Command, Pipeline, Statement, SyntaxNode, Word } from "unbash";
-import { findLastName, isNegated, isSearch, listChildren } from "../shell-syntax.ts";
+import { isNegated, listChildren } from "../shell-syntax.ts";
 
 interface Context {
   /** Whether something acts on the node's exit status. */
@@ -21,6 +21,17 @@ interface Context {
 }
 
 const used = (context: Context): Context => ({ ...context, isUsed: true });
+
+/** Returns the name of the last command that a node runs. */
+function findLastName(node: SyntaxNode | undefined): string | undefined {
+  if (node?.type === "Command") return node.name?.value;
+  if (node?.type === "Statement") return findLastName(node.command);
+  if (node?.type === "BraceGroup" || node?.type === "Function") return findLastName(node.body);
+  return node !== undefined && "commands" in node ? findLastName(node.commands.at(-1)) : undefined;
+}
+
+/** These exit with 1 if nothing matches, and with more after an error. */
+const isSearch = (node: SyntaxNode | undefined): boolean => /^[efp]?grep$/u.test(findLastName(node) ?? "");
 
 const listSubstitutions = (node: SyntaxNode): readonly SyntaxNode[] =>
   node.type === "CommandExpansion" ? [node] : listChildren(node).flatMap(listSubstitutions);

@@ -9,7 +9,7 @@ import { basename } from "node:path";
 import { parse } from "unbash";
 import type { SyntaxNode } from "unbash";
 import { mayFailMark } from "../sandbox/client-errors.ts";
-import { isNegated, isSearch, listChildren } from "../shell-syntax.ts";
+import { isNegated, listChildren } from "../shell-syntax.ts";
 
 const fallbacks = new Set([":", "true", "echo", "printf", "continue", "break"]);
 
@@ -23,17 +23,23 @@ function isFallback(node: SyntaxNode): boolean {
   return fallbacks.has(basename(node.name.value)) && !node.args.some(({ text }) => text.includes("STOP:"));
 }
 
-/** `attempt && break` is a retry loop's condition. */
+/** Whether the commands before an operator may fail: they have a fallback, or are a retry loop's `attempt && break`. */
 const allowsFailure = (operator: string | undefined, next: SyntaxNode): boolean =>
   operator === "||" ? isFallback(next) : next.type === "Command" && next.name?.value === "break";
+
+/** `probe | grep -q OOM && echo full` is a condition. Without `-q`, grep may only be filtering a real command's output. */
+function isQuietSearch(node: SyntaxNode): boolean {
+  const last = node.type === "Pipeline" ? node.commands.at(-1) : undefined;
+  if (last?.type !== "Command" || last.name?.value !== "grep") return false;
+  return last.args.some(({ text }) => /^(?:-[a-zA-Z]*q[a-zA-Z]*|--quiet)$/u.test(text));
+}
 
 /** Lists the children that are a condition, are negated, or have a fallback. */
 function listOptionalChildren(node: SyntaxNode): readonly (SyntaxNode | undefined)[] {
   if (isNegated(node)) return listChildren(node);
   if (node.type !== "AndOr") return "clause" in node ? [node.clause] : [];
   const last = node.commands.findLastIndex((next, index) => allowsFailure(node.operators[index - 1], next));
-  // In `probe | grep -q OOM && echo full`, the search is a condition.
-  return node.commands.slice(0, -1).filter((command, index) => index < last || isSearch(command));
+  return node.commands.slice(0, -1).filter((command, index) => index < last || isQuietSearch(command));
 }
 
 function listMarkPositions(node: SyntaxNode, isOptional: boolean): readonly number[] {

@@ -11,7 +11,10 @@ export interface ClientError {
   readonly message: string;
 }
 
-/** Returns a command that makes each client started after it record its errors under this step. */
+/**
+ * Returns a command that makes each client started after it record its errors under this step. It also clears the mark
+ * below, which outlasts a builtin in POSIX mode.
+ */
 export const watchClients = (line: number): string => `export REHEARSAL_STEP=${line} REHEARSAL_MAY_FAIL=`;
 
 /** In front of a command, this stops its clients from recording any error but an invalid command. */

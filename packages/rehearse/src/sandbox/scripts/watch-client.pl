@@ -18,7 +18,8 @@ my @errors = $is_psql
     qr/^(?:psql:.*?:\d+: )?(ERROR:  .*)/,
     qr/^psql:.*?:\d+: error: (.*)/,
     # Without -f, psql's own errors have no prefix.
-    qr/^(invalid command \\.*|\\\w+: .*|.* returned for \\gset|\S+: (?:No such file or directory|Is a directory))$/,
+    qr/^(invalid command \\.*|\\\w+: (?!extra argument).*|.* returned for \\gset|Did not find any relation named .*)$/,
+    qr/^(unrecognized value .*|[^:\s][^:]*: (?:No such file or directory|Is a directory|child process exited .*))$/,
   )
   : (
     qr/^(?:[ \d)]*\(error\) |ERROR,"|error:"|(?:SELECT \d+|AUTH) failed: )((?:$redis_codes) .*?)"?$/,
@@ -27,8 +28,10 @@ my @errors = $is_psql
 
 # These messages mean that a command wasn't understood, whatever state the server is in.
 my $not_understood = join '|', '(?:\S*psql: )?(?:unrecognized|invalid) (?:option|command|argument)',
-  'ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command)',
-  'ERR (?:unknown (?:command|subcommand|option)|syntax error|Error compiling script)';
+  '\S*psql: option ', 'ERROR:  (?:42601: )?(?:syntax error|unterminated|invalid command|unrecognized \w+ option)',
+  'ERR (?:unknown (?:(?:sub|redis )?command|option)|unsupported option|syntax error|Error compiling script)',
+  # `xargs redis-cli DEL` has no arguments whenever there's nothing to delete.
+  q{ERR wrong number of arguments for '(?!del'|unlink')};
 
 # These mean that the server is down or starting. A script may be waiting for it, so they aren't recorded.
 my $unavailable = join '|', 'Connection refused', 'Connection reset', 'closed the connection', 'No route to host',
@@ -46,6 +49,8 @@ sub report {
 }
 
 my $previous_line = '';
+# This may only be data, unless the client fails too.
+my $first_invalid;
 
 sub scan_line {
   my ($line) = @_;
@@ -54,6 +59,7 @@ sub scan_line {
   # In its default format, redis-cli prints an error as it would a value, apart from a blank line after it.
   report($previous_line) if $line eq '' && !$is_psql && $previous_line =~ /^(?:$redis_codes) /;
   $previous_line = $line;
+  $first_invalid //= $line if $line =~ /^(?:$not_understood)/i;
 }
 
 # Scans each whole line of a stream. An error starts a line, so only the start of an unfinished one is kept.
@@ -101,6 +107,6 @@ my ($status, $signal) = ($? >> 8, $? & 127);
 # The step never sees this status if the client is before a pipe. The last stream has standard error.
 if ($status != 0 && !$was_interrupted && $streams[-1]{tail} !~ /$unavailable/m) {
   my @lines = grep { /^\S/ && !/Try .*--help/ } split /\n/, $streams[-1]{tail};
-  report($lines[-1] // "exit status $status");
+  report($first_invalid // $lines[-1] // "exit status $status");
 }
 exit($signal ? 128 + $signal : $status);
