@@ -34,7 +34,7 @@ function listCopiedFiles({ sourceDir, packageDir }: Installation): ReadonlyMap<s
     listFiles(join(sourceDir, dir), pattern).map((file) => `${dir}/${file}`);
   const sources = [
     "package.json",
-    ...listSources("packages/rehearse/src", /\.sh$/u),
+    ...listSources("packages/rehearse/src", /\.(?:pl|sh)$/u),
     ...listSources("book/answers", /\.md$/u),
     ...listSources("book/rehearsals", /^[^.]/u),
   ];
