@@ -1,7 +1,9 @@
+import { sourceDir } from "@fieldbook/installation";
 import { readdirSync, statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../../fieldbook.fixture.ts";
+import { writeContext } from "./build-context.ts";
 import { buildImage, describeImage } from "./image.ts";
 import { createStandIns, createTerminal } from "./stand-in-engine.fixture.ts";
 
@@ -40,6 +42,13 @@ it.each(["podman", "docker"] as const)("gives %s only the files that a rehearsal
     out: "",
     err: expect.stringMatching(/gives\sup\sits\ssystem\scall.*STEP 1\/8.*Built/su) as unknown,
   });
+});
+
+it("copies every one of the sandbox's scripts, whatever its language", async () => {
+  const context = join(dir, "real-context");
+  await writeContext({ ...createPackage("real"), sourceDir }, context, new AbortController().signal);
+  const scripts = "packages/rehearse/src/sandbox/scripts";
+  expect(readdirSync(join(context, "source", scripts))).toEqual(readdirSync(join(sourceDir, scripts)));
 });
 
 it("reports a failed build with the end of its output", async () => {
