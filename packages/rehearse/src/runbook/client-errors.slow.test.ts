@@ -78,6 +78,7 @@ describe.skipIf(!canRun)("a step's clients", () => {
     [String.raw`psql <<< "\copy (SELECT 1) TO '/none/my backup.csv'"`, "No such file"],
     [String.raw`psql <<< '\d ordrs'`, "Did not find"],
     [String.raw`psql <<< '\set ON_ERROR_STOP maybe'`, "unrecognized value"],
+    [String.raw`psql <<< "\copy (SELECT 1) TO '/none/14:26.csv'"`, "No such file"],
     ["./fix.sh", wrongType],
     ["ssh db1 'sudo -u redis timeout 9 redis-cli -h app GET jobs > out'", wrongType],
     ["echo jobs | xargs redis-cli GET > out", wrongType],

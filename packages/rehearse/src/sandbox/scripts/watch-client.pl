@@ -19,7 +19,7 @@ my @errors = $is_psql
     qr/^psql:.*?:\d+: error: (.*)/,
     # Without -f, psql's own errors have no prefix.
     qr/^(invalid command \\.*|\\\w+: (?!extra argument).*|.* returned for \\gset|Did not find any relation named .*)$/,
-    qr/^(unrecognized value .*|[^:\s][^:]*: (?:No such file or directory|Is a directory|child process exited .*))$/,
+    qr/^(unrecognized value .*|(?:\S+|[^:\s][^:]*): (?:No such file or directory|Is a directory|child process exited .*))$/,
   )
   : (
     qr/^(?:[ \d)]*\(error\) |ERROR,"|error:"|(?:SELECT \d+|AUTH) failed: )((?:$redis_codes) .*?)"?$/,
@@ -49,7 +49,7 @@ sub report {
 }
 
 my $previous_line = '';
-# This may only be data, unless the client fails too.
+# The first line that looks like an invalid command's error. It may be data, so it only counts if the client fails.
 my $first_invalid;
 
 sub scan_line {
