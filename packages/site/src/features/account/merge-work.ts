@@ -1,5 +1,6 @@
 /** Merges an account's work into the browser. Whatever the browser keeps is unsaved afterward, and is sent next. */
 import type { SavedWork, WorkItem } from "@fieldbook/content/browser";
+import { findLaterPass, passPrefix } from "@fieldbook/content/progress";
 import { parseFields } from "../../shared/storage.ts";
 import { getMarkKey } from "../course/progress.ts";
 import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts";
@@ -50,6 +51,8 @@ function resolve(storage: Storage, state: SyncState, local: string | null, remot
   if (isSuccessor && !isUnsaved(state, key, local)) return value;
   const base = isSuccessor ? (known?.base ?? null) : null;
   const [older, newer] = isRemoteNewer(state, base, local, remote) ? [local, value] : [value, local];
+  // A link can be opened long after its pass, so the newer edit may have the earlier day.
+  if (key.startsWith(passPrefix) && local !== null && value !== null) return findLaterPass(local, value);
   if (isQuestion(key)) return mergeAnswers(older, newer);
   const sides = [parseFields(base), parseFields(older), parseFields(newer)] as const;
   const result = isDecision(key) ? mergeDecision(...sides) : hasFields(key) ? mergeFields(...sides) : undefined;

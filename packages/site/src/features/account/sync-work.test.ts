@@ -238,3 +238,23 @@ it("doesn't mistake a restored form for an edit", async () => {
   await browser.sync();
   expect([browser.storage.getItem(review), account.items.get(review)?.value]).toEqual([newer, newer]);
 });
+
+it("syncs the check mark of a page with a space in its name", async () => {
+  const key = "fieldbook-step:page:runbooks/Fail Over";
+  const account = createAccount();
+  const [first, second] = [createBrowser(account), createBrowser(account)];
+  first.edit(key, "done");
+  for (const browser of [first, second, second]) await browser.sync();
+  expect([...readItems(second.storage)]).toEqual([[key, "done"]]);
+  expect(account.items.get(key)?.value).toBe("done");
+});
+
+it.each(["2027-01-02", "undated"])("keeps a pass's later day when another browser adds %s afterward", async (day) => {
+  const key = "fieldbook-pass:redis-full:no-ttl";
+  const account = createAccount();
+  const [first, second] = [createBrowser(account), createBrowser(account)];
+  first.edit(key, "2027-01-05");
+  second.edit(key, day);
+  for (const browser of [first, second, first]) await browser.sync();
+  expect([first, second].map(({ storage }) => storage.getItem(key))).toEqual(["2027-01-05", "2027-01-05"]);
+});

@@ -32,8 +32,11 @@ export const isNumbers = (itemKey: string): boolean => itemKey.startsWith(number
 
 export const isDecision = (itemKey: string): boolean => itemKey.startsWith(`${decisionsKey} `);
 
-export const toStorageKey = (itemKey: string): string =>
-  itemKey.slice(isNumbers(itemKey) ? numbersPrefix.length : 0).split(" ")[0]!;
+/** Only a split key is followed by a field. Any other key can have spaces of its own, as in a page's name. */
+export function toStorageKey(itemKey: string): string {
+  const key = itemKey.slice(isNumbers(itemKey) ? numbersPrefix.length : 0);
+  return [...splitKeys].find((splitKey) => key.startsWith(`${splitKey} `)) ?? key;
+}
 
 const isOwnNumbers = (storageKey: string): boolean => ownNumbers.some((prefix) => storageKey.startsWith(prefix));
 

@@ -1,3 +1,4 @@
+import { findLaterPass, passPrefix } from "@fieldbook/content/progress";
 import { listKeys } from "../../shared/storage.ts";
 import { mergeEntries } from "../decision/entries.ts";
 import { decisionsKey, findChoiceOwner, parseEntries as parseDecisions } from "../decision/entry-keys.ts";
@@ -26,6 +27,7 @@ const progressPrefixes = [
   getGuessKey(""),
   getQuestionKey(""),
   getResultKey(""),
+  passPrefix,
   ...answeredClaimPrefixes,
   ...oldAnswerPrefixes,
   ...recordPrefixes.map(([, prefix]) => prefix),
@@ -88,8 +90,8 @@ function addMissingDays(storedText: string | null, importedText: string): string
 }
 
 /**
- * Merges an exported file into this browser's progress. A step that's done on either side ends up done. Otherwise,
- * existing entries win, so importing never overwrites code or a decision.
+ * Merges an exported file into this browser's progress. A step that's done on either side ends up done, and a
+ * pass keeps its later day. Otherwise, existing entries win, so importing never overwrites code or a decision.
  *
  * @returns Descriptions of the code, decisions, and numbers that were skipped.
  * @throws Error with a message for the reader; an invalid file changes nothing
@@ -109,6 +111,7 @@ export function importProgress(storage: Storage, text: string): readonly string[
     if (key === decisionsKey)
       storage.setItem(key, JSON.stringify(mergeEntries(parseDecisions(value), parseDecisions(storage.getItem(key)))));
     else if (key.startsWith(getQuestionKey(""))) storage.setItem(key, addMissingDays(storage.getItem(key), value));
+    else if (key.startsWith(passPrefix)) storage.setItem(key, findLaterPass(storage.getItem(key) ?? value, value));
     else if (storage.getItem(key) === null || (key.startsWith(getMarkKey("")) && value === "done"))
       storage.setItem(key, value);
   }

@@ -114,6 +114,16 @@ describe("a progress file", () => {
     expect(other.getItem("fieldbook-exercise:pay")).toBe("newer code");
   });
 
+  it("keeps the later day of each pass, until a reset", () => {
+    const store = (days: readonly string[]): Storage =>
+      createMemoryStorage(Object.fromEntries(days.map((day, index) => [`fieldbook-pass:redis-full:${index}`, day])));
+    const storage = store(["2027-01-05", "2027-01-02", "undated"]);
+    importProgress(storage, exportProgress(store(["undated", "2027-01-03", "2027-01-01", "undated"])));
+    expect(exportProgress(storage)).toBe(exportProgress(store(["2027-01-05", "2027-01-03", "2027-01-01", "undated"])));
+    resetProgress(storage);
+    expect(storage).toHaveLength(0);
+  });
+
   it("merges completed steps from both browsers", () => {
     const mark = fc.constantFrom("done", "open");
     const browser = fc.record(
