@@ -112,16 +112,12 @@ function withHeadingAliases(page: Chapter): Chapter {
   return { ...page, formerIds: new Map([...aliases.filter(([alias]) => !taken.has(alias)), ...page.formerIds]) };
 }
 
-/**
- * Renders an edition's ordinary page, which has no tabs: its blocks in order, and then the sources that it cites.
- *
- * @param file The page's path in its edition, for the command that plays an incident.
- */
-export function renderOrdinaryPage(page: Chapter, options: RenderOptions, file = `${page.id}.md`): RenderedChapter {
+/** Renders an edition's ordinary page, which has no tabs: its blocks in order, and then the sources that it cites. */
+export function renderOrdinaryPage(page: Chapter, options: RenderOptions): RenderedChapter {
   const citations = new CitationNumbers(page.sources);
   const withAnchors = withHeadingAliases(page);
   const render = (blocks: readonly Block[]) => renderBlocks(blocks, withAnchors, { ...options, isVerbatim: true });
-  const root = element("div", {}, renderIncidentPage(page, file, render));
+  const root = element("div", {}, renderIncidentPage(page, render));
   citations.rewrite(root);
   const sources = [element("h2", { id: "sources" }, [text(sourcesHeading)]), renderNumberedSources(citations.sources)];
   return {

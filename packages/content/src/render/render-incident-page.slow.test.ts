@@ -5,10 +5,10 @@ import { renderOrdinaryPage } from "./render-chapter-tabs.ts";
 
 useEdition();
 
-function render(markdown: string, file = "pages/a.md") {
+function render(markdown: string) {
   writeEdition("", { "pages/a.md": markdown });
   const book = assemble();
-  const { html } = renderOrdinaryPage(book.pages[0]!, { ...fixtureOptions, renderClaim: (id) => id }, file);
+  const { html } = renderOrdinaryPage(book.pages[0]!, { ...fixtureOptions, renderClaim: (id) => id });
   const folds = /<details class="incident-spoiler.*?<\/details>/gs;
   return { book, html, visible: html.replaceAll(folds, ""), folded: html.match(folds) ?? [] };
 }
@@ -16,27 +16,24 @@ function render(markdown: string, file = "pages/a.md") {
 const page = (fence: string): string =>
   `# Outage\n\n## Alert\n\nDown.\n\n~~~${fence}\nbreak-it\n~~~\n\n## Hints\n\n- Look.\n\n### More\n\nFix.\n\n## Actions\n\nLater.\n`;
 
-it("shows the command, and folds the fault and the hints", () => {
+it("links to the play view, and folds the fault and the hints", () => {
   const { book, html, visible, folded } = render(page("sh fault may-change=orders.id"));
   expect(book.warnings).toEqual([]);
   expect(folded).toEqual([expect.stringContaining("break-it"), expect.stringMatching(/Look\..*More.*Fix\./s)]);
-  expect(visible).toMatch(/npx --no-install fieldbook rehearse pages\/a\.md.*Down\..*Hints.*Actions.*Later\./s);
+  expect(visible).toMatch(/href="\/practice\/pages\/a\/".*Down\..*Hints.*Actions.*Later\./s);
   expect(visible).not.toMatch(/break-it|Look\.|Fix\./);
   // Threads find a block by its ID.
   for (const { id } of book.pages[0]!.blocks) expect(html).toContain(`id="${id}"`);
 });
 
-it.each(["What happened", "📖 Root cause"])("folds %j, and the setup and check blocks", (title) => {
+it.each(["What happened", "📖 Root cause"])("shows %j, and folds the setup and check blocks", (title) => {
   const scripts = "~~~sh fault setup\nadd-it\n~~~\n\n~~~sh fault check\ntest-it\n~~~";
   const markdown = `${page("sh fault")}\n## ${title}\n\nCause.\n\n### Detection\n\nLate.\n\n## Scripts\n\n${scripts}\n`;
   const { book, visible, folded } = render(markdown.replace("sh fault\n", "sh fault on=checkout\n"));
   expect(book.warnings).toEqual([]);
-  expect(folded.slice(2)).toEqual([
-    expect.stringMatching(/Show what happened.*Cause\..*Detection.*Late\./s),
-    expect.stringMatching(/add-it.*test-it/s),
-  ]);
-  expect(visible).not.toMatch(/Cause\.|Late\.|add-it|test-it/);
-  expect(visible).toContain("Scripts");
+  expect(folded.slice(2)).toEqual([expect.stringMatching(/add-it.*test-it/s)]);
+  expect(visible).not.toMatch(/add-it|test-it/);
+  expect(visible).toMatch(/Cause\..*Detection.*Late\..*Scripts/s);
 });
 
 it("reads a title and sections that have no-break spaces after the #", () => {
@@ -59,17 +56,11 @@ it.each([
 ])("leaves a page alone if it can't be played, because it has %s", (_, markdown) => {
   const { html } = render(markdown);
   expect(html).toContain("break-it");
-  expect(html).not.toMatch(/<details|fieldbook rehearse/);
-});
-
-it("quotes and escapes the file's name", () => {
-  expect(render(page("sh fault"), "pages/<b>it's $(down).md").html).toContain(
-    String.raw`rehearse 'pages/&#x3C;b>it'\''s $(down).md'`,
-  );
+  expect(html).not.toMatch(/<details|play this incident/);
 });
 
 it.each(["sh", "sh faulty", "text fault"])("leaves a page alone if its block is marked %j", (fence) => {
-  expect(render(page(fence)).html).not.toMatch(/<details|fieldbook rehearse/);
+  expect(render(page(fence)).html).not.toMatch(/<details|play this incident/);
 });
 
 const check = "~~~sh fault check\ntest-it\n~~~";

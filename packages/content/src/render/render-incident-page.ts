@@ -1,12 +1,14 @@
-/** Lays out an edition's page that can be played as an incident, so that a player sees the command before any spoiler. */
+/** Lays out a postmortem that can be played. It reads as a postmortem, with only the game's parts folded. */
 import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Element, ElementContent } from "hast";
+import { chapterUrl } from "../chapter.ts";
 import type { Block, Chapter } from "../chapter.ts";
 import { containsFault } from "../extract/incident-file.ts";
 import { matchSectionTitle } from "../extract/incident-sections.ts";
+import { getPlayUrl } from "../pages/play-url.ts";
 import { element, text } from "./elements.ts";
 
-const labels = { fault: "Show the fault", hints: "Show the hints", whatHappened: "Show what happened" };
+const labels = { fault: "Show the fault", hints: "Show the hints" };
 
 /** Consecutive blocks that are either all visible, or folded together. */
 interface Group {
@@ -31,8 +33,7 @@ function groupBlocks(blocks: readonly Block[]): readonly Group[] {
       if (!isSubsection) {
         // The heading stays visible, so that the table of contents still leads to it.
         label = undefined;
-        const name = title?.name;
-        section = name === "hints" || name === "whatHappened" ? { label: labels[name], depth: block.depth } : undefined;
+        section = title?.name === "hints" ? { label: labels.hints, depth: block.depth } : undefined;
       }
     }
     const last = groups.at(-1);
@@ -42,29 +43,19 @@ function groupBlocks(blocks: readonly Block[]): readonly Group[] {
   return groups;
 }
 
-function renderCommand(file: string): Element {
-  const path = quoteForShell(file);
-  return element("div", { className: ["incident-command"], dataSearchIgnore: "" }, [
-    element("p", {}, [
-      text("To "),
-      element("a", { href: "/docs/guides/rehearse-your-own/" }, [text("play this incident")]),
-      text(", run this in the edition’s directory before you read on. Without Linux and its servers, add "),
-      element("code", {}, [text("--container")]),
-      text("."),
-    ]),
-    element("pre", { tabIndex: 0 }, [element("code", {}, [text(`npx --no-install fieldbook rehearse ${path}`)])]),
-  ]);
-}
+/** Returns the command that plays a page, given its path in the edition. It has to run in the edition's directory. */
+export const formatPlayCommand = (file: string): string => `npx --no-install fieldbook rehearse ${quoteForShell(file)}`;
 
-/**
- * Renders the command that plays the page, and folds its scripts, its hints, and what happened. Any other page is
- * rendered as it is.
- *
- * @param file The page's path in its edition.
- */
+const renderInvitation = (id: string): Element =>
+  element("p", { className: ["incident-invitation"], dataSearchIgnore: "" }, [
+    text("This page gives away the cause. To find it yourself on real servers, "),
+    element("a", { href: getPlayUrl(chapterUrl(id)) }, [text("play this incident")]),
+    text(" first."),
+  ]);
+
+/** Links to a playable page's play view, and folds its scripts and hints. Any other page is rendered as it is. */
 export function renderIncidentPage(
-  { blocks, incidentAlert }: Pick<Chapter, "blocks" | "incidentAlert">,
-  file: string,
+  { id, blocks, incidentAlert }: Pick<Chapter, "id" | "blocks" | "incidentAlert">,
   render: (blocks: readonly Block[]) => ElementContent[],
 ): ElementContent[] {
   if (incidentAlert === undefined) return render(blocks);
@@ -76,5 +67,5 @@ export function renderIncidentPage(
           ...render(members),
         ]),
   );
-  return [renderCommand(file), ...body];
+  return [renderInvitation(id), ...body];
 }

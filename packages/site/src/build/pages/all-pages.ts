@@ -25,6 +25,7 @@ import { buildIncidentsPage } from "./lookup-pages.ts";
 import { buildMapPage } from "./map-page.ts";
 import { listOrdinaryPageGroups } from "./ordinary-pages.ts";
 import type { Page, PageGroup } from "./page.ts";
+import { listPlayPageGroups } from "./play-pages.ts";
 import { buildPlaygroundPage } from "./playground-page.ts";
 import { buildPracticePage } from "./practice-page.ts";
 import { buildRadarPage } from "./radar-page.ts";
@@ -58,6 +59,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
     render: () => buildChapterPage(chapter, book),
   })),
   ...listOrdinaryPageGroups(book),
+  ...listPlayPageGroups(book),
   { ids: ["404"], render: () => notFoundPage },
   { ids: ["about"], render: () => aboutPage },
   { ids: ["answers"], render: () => buildAnswersPage(book) },
