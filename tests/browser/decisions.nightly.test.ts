@@ -1,9 +1,11 @@
 import { expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
-import { useSite } from "./site-visits.ts";
+import { printPages } from "./print-pages.ts";
+import { narrow, useSite } from "./site-visits.ts";
 
 const site = useSite();
+const regions = "/robust/regions-and-recovery/#the-decision";
 
 it.skipIf(whyNoChromium !== undefined)("a decision is priced, recorded, rolled up, and shared", async () => {
   const name = 'Ann <img src="x">';
@@ -26,9 +28,9 @@ it.skipIf(whyNoChromium !== undefined)("a decision is priced, recorded, rolled u
     link = /change the numbers\]\((.+?)\)/.exec(memo)![1]!;
     expect(await findProblemsInAllLayouts(page, "#the-decision")).toEqual([]);
     await page.getByRole("link", { name: "All decisions" }).click();
-    await page.locator(".decision-list > li", { hasText: name }).getByText("$36,000").waitFor();
+    await page.locator(".decision-list > li", { hasText: name }).getByText("$36,000").first().waitFor();
   });
-  // A colleague sees the numbers, but their browser only stores them on request.
+  // A colleague sees the numbers, but they only become theirs on request.
   await site.visit(link.slice(site.url.length), {}, async (page) => {
     await page.getByText("came from a link").waitFor();
     expect(await page.getByLabel("Decided by").inputValue()).toBe(name);
@@ -54,7 +56,7 @@ it.skipIf(whyNoChromium !== undefined)("the standby is priced with the numbers f
   });
 });
 
-it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, and prints one page", async () => {
+it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, and prints the roll-up", async () => {
   const permissions = ["clipboard-read", "clipboard-write"];
   await site.visit("/robust/regions-and-recovery/#the-decision", { permissions }, async (page) => {
     await page.getByRole("radio", { name: "No", exact: true }).check();
@@ -80,9 +82,62 @@ it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, an
     await page.emulateMedia({ media: "print" });
     expect(await page.locator(":is(.meeting, .decision-list) li:visible").count()).toBe(9 + 7);
     expect(await page.locator("b:visible", { hasText: "Without the fix:" }).count()).toBe(9);
-    for (const format of ["A4", "Letter"]) {
-      const pdf = await page.pdf({ format });
-      expect(pdf.toString("latin1").match(/\/Type \/Page\b/g), format).toHaveLength(1);
-    }
+    for (const format of ["A4", "Letter"]) expect(await printPages(page, format), format).toHaveLength(2);
+  });
+});
+
+it.skipIf(whyNoChromium !== undefined)("a colleague's numbers outlast a reload, apart from the reader's", async () => {
+  await site.visit(regions, {}, async (page) => {
+    const servers = page.getByLabel("Servers", { exact: true });
+    await servers.fill("30");
+    await page.goto(`${site.url}/robust/regions-and-recovery/#numbers:servers=600`);
+    await page.getByText("came from a link").waitFor();
+    await page.getByLabel("Monthly cost of one server").fill("250");
+    await page.goto(`${site.url}/summary/`);
+    expect(await servers.inputValue()).toBe("30");
+    await page.goto(site.url + regions);
+    await expect.poll(() => servers.inputValue()).toBe("600");
+    expect(await page.getByLabel("Monthly cost of one server").inputValue()).toBe("250");
+    // Playwright dismisses each confirmation.
+    for (const name of ["Keep them", "Use mine"]) await page.getByRole("button", { name }).click();
+    expect(await servers.inputValue()).toBe("600");
+    page.once("dialog", (dialog) => void dialog.accept());
+    await page.getByRole("button", { name: "Use mine" }).click();
+    await page.reload();
+    await expect.poll(() => servers.inputValue()).toBe("30");
+    expect(await page.getByText("came from a link").isVisible()).toBe(false);
+  });
+});
+
+it.skipIf(whyNoChromium !== undefined)("a phone shows a number's error next to its field", async () => {
+  await site.visit(regions, { viewport: narrow }, async (page) => {
+    const field = page.getByLabel("Servers", { exact: true });
+    await field.fill("30.5");
+    const error = page.locator(".decision-error", { hasText: "enter a whole number" });
+    expect((await error.boundingBox())!.y - (await field.boundingBox())!.y).toBeLessThan(100);
+  });
+});
+
+it.skipIf(whyNoChromium !== undefined)("a decision prints by itself, with its numbers and its result", async () => {
+  await site.visit(regions, {}, async (page) => {
+    const fields = page.locator('fieldbook-decisions [inputmode="decimal"]');
+    for (const field of await fields.all()) await field.fill("12");
+    await page.locator(".decision-recommendation b").waitFor();
+    await page.goto(`${site.url}/summary/`);
+    expect((await printPages(page, "A4")).join(" ")).toMatch(/Decisions that engineers.*our numbers/is);
+
+    await page.goto(site.url + regions);
+    await page.locator(".decision-option input").last().check();
+    await page.getByLabel("Decided by").fill("Ann");
+    const expected = /our numbers.*Risk we accept.*Signed by Ann.*Servers: 12\..*Left out/is;
+    const fromTab = await printPages(page, "Letter");
+    expect(fromTab.length).toBeLessThanOrEqual(2);
+    expect(fromTab.join(" ")).toMatch(expected);
+    await page.evaluate("window.print = () => {}");
+    await page.getByRole("button", { name: "Print" }).click();
+    const alone = await printPages(page, "Letter");
+    expect(alone).toEqual([expect.stringMatching(expected)]);
+    expect(alone[0]).toMatch(/^Who decides/i);
+    expect(alone[0]).not.toMatch(/Copy as memo|Enter them once/);
   });
 });

@@ -9,6 +9,7 @@ import { fieldbookScript } from "../../packages/cli/src/fieldbook.fixture.ts";
 import { repoPath } from "../../tools/shared/paths.mjs";
 import { findViolations } from "./axe.ts";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
+import { printPages } from "./print-pages.ts";
 import { serveDir } from "./serve-site.ts";
 import type { ServedSite } from "./serve-site.ts";
 
@@ -208,6 +209,21 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
     await note.getByText("At 5 s").waitFor();
     await slider.fill(second);
     await note.getByText(built).waitFor();
+    await page.close();
+  });
+
+  it.each(["Letter", "A4"])("prints the executive's page on one sheet of %s, without its form", async (format) => {
+    const page = await browser!.newPage();
+    await page.goto(`${site!.url}/pages/postmortems/example-executive/`);
+    await page.getByLabel("Such outages per year").fill("4");
+    const [sheet, ...others] = await printPages(page, format);
+    expect(others).toEqual([]);
+    expect(sheet).toMatch(
+      /Impact.*Cause.*Simulated, not measured.*\$11,000 in the first year.*Recommended.*\$8,000 once/s,
+    );
+    expect(sheet).toMatch(/Cost of one such outage: \$40,000\. Such outages per year: 4\..*leave out testing/s);
+    await page.emulateMedia({ media: "print" });
+    expect(await page.locator(":is(input, button, textarea):visible").count()).toBe(0);
     await page.close();
   });
 

@@ -34,10 +34,12 @@ export interface DecisionInput {
   readonly name: string;
   readonly ask: string;
   readonly unit?: string;
-  /** An example value. Money never has one. */
+  /** The default. In the handbook it's an example, and money never has one. In an edition it's a fact. */
   readonly value?: number;
   readonly min: number;
   readonly max: number;
+  /** Whether it counts things, so that a fraction is an error. */
+  readonly isWhole?: boolean;
   /** The name of an input that this one can't be below. */
   readonly atLeast?: string;
   /** Whether every decision uses the same value. */
@@ -69,9 +71,9 @@ export interface DecisionOption {
   readonly advised: boolean;
   /** The risk that remains. */
   readonly accepts: string;
-  /** Dollars per year, by what they buy. Decisions that use the same name share the purchase. */
+  /** Dollars over one year, by what they buy. Decisions that use the same name share the purchase. */
   readonly costs: Readonly<Record<string, Formula>>;
-  /** Dollars per year, for the price and the expected losses together. The lowest is recommended. */
+  /** Dollars over one year, for the price and the expected losses together. The lowest is recommended. */
   readonly total?: Formula;
   /** Answers by row ID. */
   readonly cells: Readonly<Record<string, readonly Answer[]>>;
@@ -123,7 +125,7 @@ const money = { unit: "$", min: 1, max: 1_000_000_000 };
 
 /** The numbers that a reader enters once, for every decision. */
 export const sharedInputs: readonly DecisionInput[] = [
-  { name: "servers", ask: "Servers", min: 1, max: 1_000_000 },
+  { name: "servers", ask: "Servers", min: 1, max: 1_000_000, isWhole: true },
   { name: "serverCost", ask: "Monthly cost of one server", ...money },
   { name: "busy", ask: "Server load at peak", unit: "%", value: 80, min: 10, max: 99 },
   { name: "hourLow", ask: "An hour down costs at least", ...money },

@@ -12,12 +12,14 @@ it("has a postmortem that can be played", () => {
   ]);
 });
 
-it.each(["pages/README.md", "pages/postmortems/playable.md", "pages/postmortems/playable-runbook.md"])(
-  "marks %s as a placeholder, for a team's wiki",
-  (path) => {
-    expect(starterFiles[path]!.split("---\n")[1]).toMatch(/^placeholder: true /mu);
-  },
-);
+it.each([
+  "pages/README.md",
+  "pages/postmortems/playable.md",
+  "pages/postmortems/playable-runbook.md",
+  "pages/postmortems/example-executive.md",
+])("marks %s as a placeholder, for a team's wiki", (path) => {
+  expect(starterFiles[path]!.split("---\n")[1]).toMatch(/^placeholder: true /mu);
+});
 
 it("has a front page that doesn't link to the examples, so that deleting them breaks no link", () => {
   expect(starterFiles["pages/README.md"]!.match(/(?<=\]\()[^)]+/gu)).toEqual([

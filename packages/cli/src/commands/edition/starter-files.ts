@@ -136,6 +136,57 @@ on requests that had already timed out, and the retries kept the queue full. Thi
 - [x] Limit each instance's queue to 20 requests.
 - [ ] Give clients a retry budget.
 `,
+  "pages/postmortems/example-executive.md": `---
+status: example # Search ranks an example lower, so remove this from a real page.
+placeholder: true # A SUMMARY.md doesn't have to list this page. Remove this line from a real page too.
+---
+
+# Example for an executive: the checkout outage, and what the fix costs
+
+This outage and its numbers are made up. Print this page, and it fits one sheet.
+
+**Impact.** Customers couldn't check out for 29 minutes, and we lost about $40,000 in orders.
+
+**Cause.** A promotion briefly doubled our traffic. Requests that timed out were retried, and the retries kept checkout
+overloaded after the promotion's traffic had gone.
+
+::incident[Checkout during the spike, with and without a shorter queue.]{graph="example.yaml" fix="services.checkout.queue=20"}
+
+:::decision[Which fix do we fund?]{id=example-checkout-fix by=CTO}
+We run a promotion like this one several times a year.
+
+\`\`\`yaml
+numbers: # A value is our own number. A reader can try another.
+  outage: { ask: Cost of one such outage, unit: $, value: 40000, min: 0, max: 10000000 }
+  often: { ask: Such outages per year, value: 3, min: 0, max: 50 }
+dependsOn:
+  outage: an outage costs {}
+answers: { say: It depends on how often this happens. }
+rows: { price: Price, next: The next promotion }
+options: # A total is the first year's price, plus the losses that we expect in that year.
+  - id: nothing
+    name: Do nothing
+    accepts: The same outage.
+    total: outage * often
+    cells: { price: { say: $0 }, next: { say: Down until someone steps in } }
+  - id: queue
+    name: Shorten the queue
+    advised: true
+    accepts: Some errors during a spike.
+    costs: { a shorter queue: 8000 }
+    total: 8000 + often * outage / 50
+    cells: { price: { say: "$8,000 once" }, next: { say: Recovers when the spike ends } }
+  - id: double
+    name: Double the servers
+    accepts: A larger spike still causes an outage.
+    costs: { more servers: 36000 }
+    total: 36000
+    cells: { price: { say: "$36,000 a year" }, next: { say: Stays up } }
+\`\`\`
+
+The prices leave out testing, and the losses leave out customers who don't come back.
+:::
+`,
   "pages/postmortems/example.yaml": `# A service graph. Sketch your own in the playground and download it, or run: npx --no-install fieldbook import --help
 name: Checkout
 duration: 3 min

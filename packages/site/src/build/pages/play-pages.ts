@@ -15,7 +15,7 @@ function buildPlayPage(page: Chapter, alert: string, book: SiteBook): Page {
     title: page.title,
     eyebrow: "Rehearsal · Our incident",
     description: "Rehearse one of our incidents on real servers.",
-    html: `<div data-search-ignore><p class="play-alert"><strong>You’ve been paged.</strong> ${escapeHtml(alert)}</p>
+    html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(alert).replaceAll("\n", "<br>")}</p>
 <p>Run this on Linux, in a clone of our handbook’s repository, after <code>npm install</code>. On any machine with Podman or Docker, you can <a href="/docs/guides/rehearse/#use-a-container">add <code>--container</code></a>.</p>
 <pre id="command" tabindex="0"><code>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
 <p>You get a shell on real servers, in a sandbox. Type <code>hint</code> if you’re stuck, and <code>exit</code> for your grade.</p>

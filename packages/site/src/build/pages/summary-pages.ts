@@ -82,7 +82,7 @@ export function buildSummaryPage(book: SiteBook): Page {
   return {
     id: "summary",
     title: "Is our system robust, secure, and maintainable?",
-    eyebrow: `For leaders · ${minutes} minutes · Prints on one page`,
+    eyebrow: `For leaders · ${minutes} minutes · The questions print on one page`,
     description: "One page of questions for engineers, managers, and executives to go through together.",
     html: `<div id="questions" class="meeting not-content"><span id="top-five"></span>${renderMeeting(questions, book)}</div>
 ${renderRollUp(book)}

@@ -63,7 +63,7 @@ export function renderIncident(incident: Incident, medium: "page" | "paper"): st
   const change = typeof incident.fix === "string" && markup` The fix: <code>${incident.fix}</code>.`;
   const body = markup`${isLive && fixed && markup`<div class="incident-switch" role="radiogroup" aria-label="Version of the system">${options}</div>`}
 ${renderRun(original, undefined, frame, isLive)}${fixed && renderRun(fixed, original, frame, isLive)}
-<p class="incident-note">Shaded: ${describeShading(original)}.${change} One simulated run, not a recording of the real system.</p>`;
+<p class="incident-note"><b>Simulated, not measured.</b> This is one run. Shaded: ${describeShading(original)}.${change}</p>`;
   const html = isLive
     ? markup`<fieldbook-incident class="incident-view not-content">${body}</fieldbook-incident>`
     : markup`<div class="incident-view not-content">${body}</div>`;

@@ -3,10 +3,12 @@ import type { Chapter } from "@fieldbook/content";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { calculateDecision, fillPlain, pickAnswer, readInputs } from "../../features/decision/calculate.ts";
+import type { DecisionData } from "../../features/decision/decision-data.ts";
 import { renderDecisionForm, renderRollUpRow } from "../../features/decision/decision-view.ts";
 import { applyEdit, formatFragment, mergeEntries, parseFragment, readRecord } from "../../features/decision/entries.ts";
 import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
+import { describeTotalCost } from "../../features/decision/total-cost.ts";
 import { assertLeadersPagesHonest, listExtraRuns } from "../data/leader-checks.ts";
 import { readStoredRuns } from "../data/leader-runs.ts";
 import { book } from "../data/site-book.fixture.ts";
@@ -94,6 +96,21 @@ describe("the build", () => {
     const inPassage = { ...stock, blocks: stock.blocks.map((block) => ({ ...block, override })) };
     const listed = listDecisions([stock, { ...stock, isEditionPage: true }, inPassage], book);
     expect(listed.map(({ isOwn }) => isOwn)).toEqual([undefined, true, true]);
+  });
+
+  it("takes an edition's values as facts, its advice as its own, and its costs as the first year's", () => {
+    const priced = smallest
+      .replace("rows:", "numbers: { often: { ask: Outages, value: 2, min: 0, max: 9 } }\nrows:")
+      .replace("id: queue,", "id: queue, advised: true, total: 500, costs: { work: 500 },")
+      .replace("id: double,", "id: double, total: 400 * often,");
+    const page = buildSmallest(priced);
+    const [stock, own] = listDecisions([page, { ...page, isEditionPage: true }], book);
+    const readForm = (data: DecisionData) => renderDecisionForm(data).replace(/data-decisions=".*?"/, "");
+    expect(readForm(stock!)).toMatch(/The queue is cheaper.*Usual advice.*Outages: 2 \(the handbook/s);
+    expect(readForm(own!)).toMatch(/\$500 in the first year, against \$800.*Recommended.*Outages: 2\./s);
+    const chosen = { "checkout-fix.chosen-option": "queue" };
+    expect(describeTotalCost([stock!], chosen, today)).toContain("$500 a year");
+    expect(describeTotalCost([own!], chosen, today)).toContain("$500 in the first year");
   });
 
   it("only explains the kinds of numbers that a decision shows", () => {

@@ -4,12 +4,30 @@ import type { Values } from "@fieldbook/content/calculators";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey } from "./entry-keys.ts";
 import type { Entries } from "./entry-keys.ts";
-import { formatPlain, formats } from "./format-number.ts";
+import { formatInput, formatPlain, formats } from "./format-number.ts";
 
 /** Accepts "$1,200" and "80%". Rejects "1,2", which means different things in different countries. */
-export function parseNumber(text: string): number {
+function parseNumber(text: string): number {
   const digits = text.replaceAll(/^\$|%$|\s|,(?=\d{3}\b)/g, "");
   return /^(?:\d+\.?\d*|\.\d+)$/.test(digits) ? Number(digits) : Number.NaN;
+}
+
+/** Returns the other reading of a number such as "20.000", which is twenty thousand in much of the world. */
+const readAsThousands = (text: string): number =>
+  /^\$?\s*[1-9]\d{0,2}\.\d{3}$/.test(text) ? parseNumber(text.replace(".", "")) : Number.NaN;
+
+/** @param values The numbers that come before this one. */
+function findError(input: DecisionInput, text: string, values: Values): string | undefined {
+  const { ask, min, max, atLeast, isWhole } = input;
+  const isInRange = (number: number): boolean => number >= min && number <= max;
+  const [value, thousands] = [parseNumber(text), readAsThousands(text)];
+  if (isInRange(thousands)) {
+    const fraction = Number.isNaN(readAsThousands(String(value))) ? String(value) : value.toFixed(4);
+    return `${ask}: “${text}” can be read two ways. Enter ${formatPlain(thousands)} or ${fraction}.`;
+  }
+  if (!isInRange(value) || (isWhole === true && !Number.isInteger(value)))
+    return `${ask}: enter a ${isWhole === true ? "whole " : ""}number from ${formatPlain(min)} to ${formatPlain(max)}.`;
+  return value < (values[atLeast ?? ""] ?? min) ? "The high estimate is below the low one." : undefined;
 }
 
 /** Parses the reader's numbers. A blank or invalid one is NaN, so every answer that needs it is skipped. */
@@ -19,20 +37,30 @@ export function readInputs(
 ): { readonly values: Values; readonly errors: ReadonlyMap<string, string> } {
   const values: Record<string, number> = {};
   const errors = new Map<string, string>();
-  const findError = ({ ask, min, max, atLeast }: DecisionInput, value: number): string | undefined => {
-    if (!(value >= min && value <= max))
-      return `${ask}: enter a number from ${formatPlain(min)} to ${formatPlain(max)}.`;
-    return value < (values[atLeast ?? ""] ?? min) ? "The high estimate is below the low one." : undefined;
-  };
   for (const input of inputs) {
     const key = getInputKey(id, input);
     const text = (entries[key] ?? "").trim();
     const value = text === "" ? (input.value ?? Number.NaN) : parseNumber(text);
-    const error = text === "" ? undefined : findError(input, value);
+    const error = text === "" ? undefined : findError(input, text, values);
     if (error !== undefined) errors.set(key, error);
     values[input.name] = error === undefined ? value : Number.NaN;
   }
   return { values, errors };
+}
+
+/** Whether an input's default is the handbook's example. A default that an edition wrote is a fact about its company. */
+export const hasExampleValue = ({ isOwn }: DecisionData, { value, isShared }: DecisionInput): boolean =>
+  value !== undefined && (isOwn !== true || isShared === true);
+
+/** Describes these inputs' values in plain text, one sentence each. */
+export function describeInputs(decision: DecisionData, inputs: readonly DecisionInput[], entries: Entries): string {
+  const { values } = readInputs(decision, entries);
+  const sentences = inputs.map((input) => {
+    const isBlank = (entries[getInputKey(decision.id, input)] ?? "").trim() === "";
+    const note = isBlank && hasExampleValue(decision, input) ? " (the handbook's example)" : "";
+    return `${input.ask}: ${formatInput(input, values[input.name]!)}${note}.`;
+  });
+  return sentences.join(" ");
 }
 
 /** Adds the derived values, replacing any that are already there. */

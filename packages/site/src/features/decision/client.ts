@@ -2,7 +2,7 @@
 import { escapeHtml } from "@fieldbook/kernel/internal";
 import { make } from "../../shared/dom.ts";
 import { getPagePath, siteUrl } from "../../shared/site-root.ts";
-import { hasAccount, loadItem, storeItem } from "../../shared/storage.ts";
+import { deleteItem, hasAccount, loadItem, storeItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { calculateDecision, fillPlain, readInputs } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
@@ -13,10 +13,20 @@ import {
   renderRecommendation,
   renderRollUpRow,
 } from "./decision-view.ts";
-import { applyEdit, formatFragment, getRecordKey, mergeEntries, parseFragment, readRecord, reopen } from "./entries.ts";
+import {
+  applyEdit,
+  formatFragment,
+  getRecordKey,
+  mergeEntries,
+  overwritesEntries,
+  parseFragment,
+  readRecord,
+  reopen,
+} from "./entries.ts";
 import type { Entries } from "./entries.ts";
-import { decisionsKey, parseEntries } from "./entry-keys.ts";
+import { decisionsKey, linkedEntriesPrefix, parseEntries } from "./entry-keys.ts";
 import { formatMemo } from "./memo.ts";
+import { renderPrintedBasis } from "./print-view.ts";
 import type { TeamView } from "./team-view.ts";
 import { describeTotalCost } from "./total-cost.ts";
 
@@ -24,6 +34,20 @@ import { describeTotalCost } from "./total-cost.ts";
 const getToday = (): string => new Date().toLocaleDateString("sv");
 
 const loadEntries = (): Entries => parseEntries(loadItem(decisionsKey));
+
+const linkedKey = linkedEntriesPrefix + getPagePath();
+
+function loadLinkedEntries(): Entries | undefined {
+  const text = loadItem(linkedKey);
+  return text === undefined ? undefined : parseEntries(text);
+}
+
+function printAlone(decision: Element): void {
+  // A follow-up is alone on its page, whose title is its question.
+  decision.toggleAttribute("data-prints-alone", !decision.matches(".follow-up"));
+  addEventListener("afterprint", () => decision.removeAttribute("data-prints-alone"), { once: true });
+  print();
+}
 
 const stateTexts = {
   Open: "Pick an option.",
@@ -40,8 +64,8 @@ const stateTexts = {
 class DecisionsElement extends HTMLElement {
   #decisions: readonly DecisionData[] = [];
   #own = loadEntries();
-  /** A link's entries are shown instead of the reader's, and only stored if they're kept. */
-  #linked: Entries | undefined;
+  /** A link's entries are shown instead of the reader's, and stored apart from them. */
+  #linked = loadLinkedEntries();
   /** Set on a team server, once it has loaded. */
   #team: TeamView | undefined;
 
@@ -63,6 +87,8 @@ class DecisionsElement extends HTMLElement {
     const reload = (): void => {
       const before = this.#entries;
       this.#own = loadEntries();
+      // If storage is blocked, a link's entries only live here.
+      this.#linked = loadLinkedEntries() ?? this.#linked;
       // The focused field is normally left alone, but its next keystroke would overwrite this change.
       const focused = document.activeElement;
       if (focused instanceof HTMLInputElement && focused.type !== "radio" && this.contains(focused)) {
@@ -88,11 +114,17 @@ class DecisionsElement extends HTMLElement {
   #readLink(): void {
     const linked = parseFragment(this.#decisions, location.hash);
     if (linked !== undefined) {
-      this.#linked = Object.keys(linked).length === 0 ? undefined : linked;
+      this.#setLinked(Object.keys(linked).length === 0 ? undefined : linked);
       // This opens the decision's tab, and takes the numbers out of the address bar.
       location.replace(`#${this.closest("[id]")?.id ?? ""}`);
     }
     this.#show();
+  }
+
+  #setLinked(entries: Entries | undefined): void {
+    this.#linked = entries;
+    if (entries === undefined) deleteItem(linkedKey);
+    else storeItem(linkedKey, JSON.stringify(entries));
   }
 
   #save(entries: Entries): void {
@@ -100,7 +132,7 @@ class DecisionsElement extends HTMLElement {
       this.#own = entries;
       storeItem(decisionsKey, JSON.stringify(entries));
     } else {
-      this.#linked = entries;
+      this.#setLinked(entries);
     }
     this.#fill(".decision-copied", "");
     this.#show();
@@ -123,12 +155,23 @@ class DecisionsElement extends HTMLElement {
       if (action === "share") this.#team?.preview(decision, this.#entries, memo);
       else void this.#copy(memo, "Copied as Markdown. The memo and its link contain your numbers.");
     }
-    if (action === "reopen") this.#save(reopen(this.#entries, decision.id));
-    if (action === "keep" || action === "discard") {
-      const kept = action === "keep" ? mergeEntries(this.#own, this.#entries) : this.#own;
-      this.#linked = undefined;
-      this.#save(kept);
-    }
+    if (action === "print") printAlone(this.closest(".decision")!);
+    if (action === "reopen" && confirm("Reopen this decision? That deletes its choice, reason, and signature."))
+      this.#save(reopen(this.#entries, decision.id));
+    if (action === "keep") this.#keepLinked();
+    if (action === "discard" && confirm("Remove the link’s numbers and choices from this browser, and show yours?"))
+      this.#leaveLinked(this.#own);
+  }
+
+  #keepLinked(): void {
+    const merged = mergeEntries(this.#own, this.#entries);
+    const question = "Replace your own numbers and choices with the link’s, where they differ?";
+    if (!overwritesEntries(this.#own, merged) || confirm(question)) this.#leaveLinked(merged);
+  }
+
+  #leaveLinked(own: Entries): void {
+    this.#setLinked(undefined);
+    this.#save(own);
   }
 
   async #copy(text: string, message: string): Promise<void> {
@@ -161,8 +204,10 @@ class DecisionsElement extends HTMLElement {
       else if (input !== document.activeElement) input.value = value;
       if (input.inputMode === "decimal") input.ariaInvalid = String(errors.has(key));
     }
-    const messages = inputs.flatMap(({ dataset }) => errors.get(dataset["key"] ?? "") ?? []);
-    this.querySelector(".decision-error")?.replaceChildren(...messages.map((message) => `${message} `));
+    for (const element of this.querySelectorAll<HTMLElement>("[data-error-for]")) {
+      const message = errors.get(element.dataset["errorFor"] ?? "") ?? "";
+      if (element.textContent !== message) element.textContent = message;
+    }
     this.querySelector(".decision-notice")?.toggleAttribute("hidden", this.#linked === undefined);
     if (this.querySelector(".decision-list") === null) this.#showDecision(this.#decisions[0]!);
     else this.#showRollUp();
@@ -172,6 +217,7 @@ class DecisionsElement extends HTMLElement {
     const values = calculateDecision(decision, this.#entries);
     this.#fill(".decision-conclusion", renderConclusion(decision, this.#entries));
     this.#fill(".decision-recommendation", renderRecommendation(decision, this.#entries));
+    this.#fill(".decision-printed", renderPrintedBasis(decision, this.#entries, getToday()));
     this.#fill(".decision-arithmetic", renderArithmetic(decision, values));
     for (const { id, label } of decision.rows) {
       for (const element of this.querySelectorAll(`[data-label="${id}"]`))
@@ -190,7 +236,7 @@ class DecisionsElement extends HTMLElement {
     this.querySelector('[data-action="reopen"]')?.toggleAttribute("hidden", status === "Open");
     const date = this.querySelector<HTMLInputElement>(`[data-key="${getRecordKey(decision.id, "revisit-by")}"]`);
     if (date !== null && date !== document.activeElement) date.value = revisit;
-    // A colleague's numbers aren't stored, so the follow-up's page can only get them from its link.
+    // A colleague's numbers are stored by page, so the follow-up's page can only get them from its link.
     const followUp = this.querySelector<HTMLAnchorElement>(".decision-follow-up a");
     if (followUp !== null) followUp.hash = this.#linked === undefined ? "" : formatFragment([decision], this.#linked);
   }

@@ -8,6 +8,7 @@ import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey, readRecord } from "./entries.ts";
 import type { Entries } from "./entries.ts";
 import { formatInput, formatPlain } from "./format-number.ts";
+import { renderPrintedBasis } from "./print-view.ts";
 import { listMissingInputs, recommend } from "./recommend.ts";
 
 /** Links simulated numbers to their runs, and shades calculated ones. */
@@ -63,8 +64,8 @@ export function renderCell(decision: DecisionData, option: DecisionOption, row: 
   ].join("");
 }
 
-const renderName = ({ name, advised }: DecisionOption): string =>
-  `${escapeHtml(name)}${advised ? " <small>Usual advice</small>" : ""}`;
+const renderName = ({ isOwn }: DecisionData, { name, advised }: DecisionOption): string =>
+  `${escapeHtml(name)}${advised ? ` <small>${isOwn ? "Recommended" : "Usual advice"}</small>` : ""}`;
 
 /** Renders one option as a card. Each cell repeats its row's label, for phones and screen readers. */
 function renderOption(decision: DecisionData, option: DecisionOption, values: Values): string {
@@ -75,14 +76,15 @@ function renderOption(decision: DecisionData, option: DecisionOption, values: Va
   );
   const radio = `<input class="needs-script" type="radio" name="${key}" data-key="${key}" value="${option.id}">`;
   const risk = `<div class="decision-cell decision-risk"><small>Risk we accept</small><div>${escapeHtml(option.accepts)}</div></div>`;
-  return `<div class="decision-option"><label>${radio}<span>${renderName(option)}</span></label>${cells.join("")}${risk}</div>`;
+  return `<div class="decision-option"><label>${radio}<span>${renderName(decision, option)}</span></label>${cells.join("")}${risk}</div>`;
 }
 
 function renderNumberField(decisionId: string, input: DecisionInput): string {
   const { ask, unit = "", value } = input;
-  const field = `<input data-key="${getInputKey(decisionId, input)}" inputmode="decimal" autocomplete="off" placeholder="${value ?? ""}">`;
+  const key = getInputKey(decisionId, input);
+  const field = `<input data-key="${key}" inputmode="decimal" autocomplete="off" placeholder="${value ?? ""}">`;
   const withUnit = unit === "$" ? `$${field}` : field + escapeHtml(unit);
-  return `<label class="decision-field">${escapeHtml(ask)} <span>${withUnit}</span></label>`;
+  return `<label class="decision-field">${escapeHtml(ask)} <span>${withUnit}</span></label><p class="decision-error" role="alert" data-error-for="${key}"></p>`;
 }
 
 const renderButton = (action: string, text: string): string =>
@@ -97,17 +99,22 @@ export const renderNumbers = ({ id, inputs }: Pick<DecisionData, "id" | "inputs"
     : renderPart(
         "Your numbers",
         "<small>Enter them once. <span data-numbers-note>They stay in this browser.</span></small>",
-        `${inputs.map((input) => renderNumberField(id, input)).join("")}<p class="decision-error" role="alert"></p>`,
+        inputs.map((input) => renderNumberField(id, input)).join(""),
       );
 
-export const linkNotice = `<p class="decision-notice" hidden data-search-ignore>These numbers and choices came from a link, and aren’t saved. ${renderButton("keep", "Keep them")} ${renderButton("discard", "Use mine")}</p>`;
+export const linkNotice = `<p class="decision-notice" hidden data-search-ignore>These numbers and choices came from a link. Yours haven’t changed. ${renderButton("keep", "Keep them")} ${renderButton("discard", "Use mine")}</p>`;
 export const linkButton = renderButton("link", "Copy link with my numbers");
 export const copyStatus = '<p class="decision-copied" role="status"></p>';
 
 function renderRecordForm({ id }: DecisionData): string {
   const renderField = (field: Parameters<typeof getRecordKey>[1], label: string, type: string): string =>
     `<label class="decision-field ${field}">${label} <span><input type="${type}" data-key="${getRecordKey(id, field)}" autocomplete="off"></span></label>`;
-  const buttons = renderButton("memo", "Copy as memo") + linkButton + renderButton("reopen", "Reopen");
+  const buttons = [
+    renderButton("memo", "Copy as memo"),
+    linkButton,
+    renderButton("print", "Print"),
+    renderButton("reopen", "Reopen"),
+  ].join("");
   const rollUp = '<a href="/summary/#decisions">All decisions</a>';
   return renderPart(
     "Record it",
@@ -144,7 +151,7 @@ export function renderDecisionForm(decision: DecisionData): string {
     `${linkNotice}${renderAppliesQuestion(decision)}<p class="decision-conclusion" role="status">${renderConclusion(decision, {})}</p>
 <div class="decision-options" role="group" aria-label="Options" style="${grid}"><div class="decision-labels" aria-hidden="true"><span></span>${labels.join("")}<span>Risk we accept</span></div>
 ${decision.options.map((option) => renderOption(decision, option, values)).join("\n")}</div>
-${renderLegend(decision)}
+${renderLegend(decision)}<div class="decision-printed" data-search-ignore>${renderPrintedBasis(decision, {}, "")}</div>
 ${renderNumbers(decision)}<div class="decision-recommendation needs-script" data-search-ignore></div>${renderRecordForm(decision)}`,
   );
 }
@@ -157,7 +164,7 @@ export function renderDecisionTable(decision: DecisionData): string {
   const rows = decision.rows.map(({ id, label }) =>
     renderRow(fillPlain(label, values), (option) => renderCell(decision, option, id, values)),
   );
-  const names = decision.options.map((option) => `<th scope="col">${renderName(option)}</th>`);
+  const names = decision.options.map((option) => `<th scope="col">${renderName(decision, option)}</th>`);
   const { applies } = decision;
   const question =
     applies === undefined ? "" : `<p><b>${escapeHtml(applies.ask)}</b> ${escapeHtml(applies.otherwise)}</p>`;
@@ -183,13 +190,22 @@ export function renderArithmetic(decision: DecisionData, values: Values): string
   ].join("");
 }
 
-/** Says what's at stake once the reader's numbers make a difference. Until then, it asks whether the decision applies. */
-function renderUndecided(decision: DecisionData, entries: Entries, isSkipped: boolean): string {
-  const { applies, options } = decision;
-  if (applies !== undefined && isSkipped) return escapeHtml(`${applies.ask} ${applies.otherwise}`);
+/** Returns the conclusion once the company's numbers make a difference to it. */
+function renderOwnConclusion(decision: DecisionData, entries: Entries): string | undefined {
   const conclusion = renderConclusion(decision, entries);
-  if (conclusion !== renderConclusion(decision, {})) return conclusion;
-  return escapeHtml(applies === undefined ? options.map(({ name }) => name).join(" · ") : `First: ${applies.ask}`);
+  const isOwn = recommend(decision, entries) !== undefined || conclusion !== renderConclusion(decision, {});
+  return isOwn ? conclusion : undefined;
+}
+
+/** Says what's at stake once the reader's numbers make a difference. Until then, it asks whether the decision applies. */
+function renderUndecided(
+  { applies, options }: DecisionData,
+  conclusion: string | undefined,
+  isSkipped: boolean,
+): string {
+  if (applies !== undefined && isSkipped) return escapeHtml(`${applies.ask} ${applies.otherwise}`);
+  const names = options.map(({ name }) => name).join(" · ");
+  return conclusion ?? escapeHtml(applies === undefined ? names : `First: ${applies.ask}`);
 }
 
 /** Renders a decision's row in the roll-up: the choice, its price, and the accepted risk. */
@@ -202,11 +218,15 @@ export function renderRollUpRow(
 ): string {
   const { option, by, date, revisit, status, lapsed } = record;
   const values = calculateDecision(decision, entries);
+  const conclusion = renderOwnConclusion(decision, entries);
+  const isPrinted =
+    decision.isOwn === true || option !== undefined || (conclusion !== undefined && status !== "Skipped");
+  const comparison = conclusion === undefined ? "" : `<small class="printed-comparison">${conclusion}</small>`;
   const choice =
     option === undefined
-      ? `<small>${renderUndecided(decision, entries, status === "Skipped")}</small>`
-      : `<b>${escapeHtml(option.name)}.</b> ${renderText(decision, pickAnswer(option.cells["price"], values).say, values)}. <small>Risk we accept: ${escapeHtml(option.accepts)}</small>`;
+      ? `<small>${renderUndecided(decision, conclusion, status === "Skipped")}</small>`
+      : `<b>${escapeHtml(option.name)}.</b> ${renderText(decision, pickAnswer(option.cells["price"], values).say, values)}. <small>Risk we accept: ${escapeHtml(option.accepts)}</small>${comparison}`;
   const owner = option === undefined || by === "" ? (lapsed ?? decision.by) : `${by}, ${date}. Revisit by ${revisit}.`;
-  return `<li${decision.isOwn ? " data-own" : ""}><div><a href="${decision.path}#the-decision" data-opens="${decision.id}">${escapeHtml(decision.question)}</a> <small>${escapeHtml(owner)}</small>${noteHtml && ` <small>${noteHtml}</small>`}</div>
+  return `<li${isPrinted ? " data-printed" : ""}><div><a href="${decision.path}#the-decision" data-opens="${decision.id}">${escapeHtml(decision.question)}</a> <small>${escapeHtml(owner)}</small>${noteHtml && ` <small>${noteHtml}</small>`}</div>
 <div>${choice}</div> <span class="decision-status" data-status="${status}">${status === "Open" ? "Undecided" : status}</span></li>`;
 }

@@ -80,6 +80,10 @@ export function mergeEntries(own: Entries, linked: Entries): Entries {
   return { ...omitKeys(own, ids.flatMap(listRecordKeys)), ...linked };
 }
 
+/** Whether anything that the reader entered is missing or different afterward. */
+export const overwritesEntries = (before: Entries, after: Entries): boolean =>
+  Object.entries(before).some(([key, value]) => value !== "" && after[key] !== value);
+
 /** Browsers don't send a URL's fragment to the server. */
 const linkPrefix = "#numbers:";
 

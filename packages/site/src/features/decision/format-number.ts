@@ -1,4 +1,5 @@
 import type { DecisionInput, NumberFormat } from "@fieldbook/content/browser";
+import type { DecisionData } from "./decision-data.ts";
 
 export const formatPlain = (value: number): string => value.toLocaleString("en", { maximumFractionDigits: 2 });
 
@@ -36,3 +37,10 @@ export function formatInput({ unit = "" }: DecisionInput, value: number): string
   const number = formatPlain(value);
   return unit === "$" ? `$${number}` : unit === "%" ? `${number}%` : `${number} ${unit}`.trim();
 }
+
+/**
+ * Names the period that the totals of some decisions cover. The handbook's costs all recur. An edition's may be paid
+ * once, so its totals only say what holds either way.
+ */
+export const describePeriod = (decisions: readonly Pick<DecisionData, "isOwn">[]): string =>
+  decisions.some(({ isOwn }) => isOwn) ? "in the first year" : "a year";

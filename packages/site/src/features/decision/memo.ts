@@ -1,11 +1,10 @@
 /** A decision as Markdown. The memo's layout follows MADR, a common format for decision records. */
 import type { DecisionOption } from "@fieldbook/content/browser";
 import type { Values } from "@fieldbook/content/calculators";
-import { calculateDecision, fillPlain, fillText, pickAnswer } from "./calculate.ts";
+import { calculateDecision, describeInputs, fillPlain, fillText, pickAnswer } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
-import { getInputKey, getRecordKey, readRecord } from "./entries.ts";
+import { getRecordKey, readRecord } from "./entries.ts";
 import type { DecisionRecord, Entries } from "./entries.ts";
-import { formatInput } from "./format-number.ts";
 import { recommend } from "./recommend.ts";
 
 export const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>|~&]/g, "\\$&");
@@ -57,16 +56,13 @@ function formatOutcome(
   ].join("\n");
 }
 
-function formatBasis(decision: DecisionData, entries: Entries, values: Values, link: string): string {
-  const estimates = decision.inputs.map((input) => {
-    const isExample = input.value !== undefined && (entries[getInputKey(decision.id, input)] ?? "").trim() === "";
-    return `${input.ask}: ${formatInput(input, values[input.name]!)}${isExample ? " (the handbook's example)" : ""}.`;
-  });
+function formatBasis(decision: DecisionData, entries: Entries, link: string): string {
+  const estimates = describeInputs(decision, decision.inputs, entries);
   const claims = [...new Set(Object.values(decision.simulated).map(({ claim }) => `\`${claim}\``))];
   const answer = entries[getRecordKey(decision.id, "applies-here")] === "yes" ? "Yes." : "Not confirmed.";
   return [
     ...(decision.applies === undefined ? [] : [`- **${escapeMarkdown(decision.applies.ask)}** ${answer}`]),
-    ...(estimates.length === 0 ? [] : [`- **Our estimates.** ${escapeMarkdown(estimates.join(" "))}`]),
+    ...(estimates === "" ? [] : [`- **Our estimates.** ${escapeMarkdown(estimates)}`]),
     ...(claims.length === 0
       ? []
       : [`- **Simulated (†)** in a model, not measured on our system. Claims: ${claims.join(", ")}.`]),
@@ -110,7 +106,7 @@ export function formatMemo(
     "## Options",
     `${escapeMarkdown(decision.intro)} ${formatOptions(decision, entries, record.option, isSigned ? " (chosen)" : " (proposed)")}`,
     "## What this rests on",
-    formatBasis(decision, entries, values, link),
+    formatBasis(decision, entries, link),
     ...(checks.length === 0 ? [] : ["## Confirmation", checks.join("\n")]),
   ];
   return `${sections.join("\n\n")}\n`;

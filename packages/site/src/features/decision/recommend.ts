@@ -3,10 +3,10 @@ import type { DecisionInput, DecisionOption } from "@fieldbook/content/browser";
 import { collectNames, evaluate } from "@fieldbook/content/calculators";
 import type { Formula, Values } from "@fieldbook/content/calculators";
 import { capitalize } from "@fieldbook/kernel/internal";
-import { calculateDecision, deriveValues } from "./calculate.ts";
+import { calculateDecision, deriveValues, hasExampleValue } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import type { Entries } from "./entry-keys.ts";
-import { formatInput, formats, roundRoughly } from "./format-number.ts";
+import { describePeriod, formatInput, formats, roundRoughly } from "./format-number.ts";
 
 interface Ranked {
   readonly option: DecisionOption;
@@ -26,8 +26,12 @@ function rankOptions({ options }: DecisionData, values: Values): readonly Ranked
 }
 
 /** Leaves out the handbook's example values, since a recommendation speaks for the reader's numbers. */
-const calculateOwnValues = (decision: DecisionData, entries: Entries): Values =>
-  calculateDecision({ ...decision, inputs: decision.inputs.map((input) => ({ ...input, value: undefined })) }, entries);
+function calculateOwnValues(decision: DecisionData, entries: Entries): Values {
+  const inputs = decision.inputs.map((input) =>
+    hasExampleValue(decision, input) ? { ...input, value: undefined } : input,
+  );
+  return calculateDecision({ ...decision, inputs }, entries);
+}
 
 /** Lists the inputs that the totals depend on. */
 function listNeededInputs(decision: DecisionData): readonly DecisionInput[] {
@@ -149,33 +153,33 @@ const haveSameWinners = (a: Outcome, b: Outcome): boolean =>
   a.kind === b.kind && a.winners.length === b.winners.length && a.winners.every((option) => b.winners.includes(option));
 
 /** Describes outcomes that have the same winners, with each total as a range. The text starts in lowercase. */
-function describeOutcomes(...outcomes: readonly [Outcome, ...Outcome[]]): string {
+function describeOutcomes(decision: DecisionData, ...outcomes: readonly [Outcome, ...Outcome[]]): string {
   const formatTotal = ({ total }: DecisionOption): string =>
     [...new Set(outcomes.map(({ values }) => formats.roughDollars(evaluate(total!, values))))].join(" to ");
   const [{ kind, winners }] = outcomes;
   const names = winners.map(({ name }) => name);
-  const cost = formatTotal(winners[0]!);
+  const cost = `${formatTotal(winners[0]!)} ${describePeriod([decision])}`;
   const runnersUp = [...new Set(outcomes.flatMap(({ runnerUp }) => runnerUp ?? []))];
   const rivals = runnersUp.map((option) => `${formatTotal(option)} for “${option.name}`);
   const against = rivals.length === 0 ? "." : `, against ${rivals.join("” and ")}.”`;
   switch (kind) {
     case "nothing to buy":
-      return `there’s nothing to buy. With our numbers, “${names.join("” and “")}” come to the same thing: about ${cost} a year in expected losses${against}`;
+      return `there’s nothing to buy. With our numbers, “${names.join("” and “")}” come to the same thing: about ${cost} in expected losses${against}`;
     case "tie":
-      return `our numbers don’t separate “${names[0]}” from “${names[1]}.” With expected losses, each costs about ${cost} a year.`;
+      return `our numbers don’t separate “${names[0]}” from “${names[1]}.” With expected losses, each costs about ${cost}.`;
     case "favorite":
-      return `our numbers favor “${names[0]}.” With expected losses, it costs about ${cost} a year${against}`;
+      return `our numbers favor “${names[0]}.” With expected losses, it costs about ${cost}${against}`;
   }
 }
 
 function writeHeadline(decision: DecisionData, low: Values, high: Values | undefined): string {
   const atLow = findOutcome(decision, low);
-  if (high === undefined) return capitalize(describeOutcomes(atLow));
+  if (high === undefined) return capitalize(describeOutcomes(decision, atLow));
   const atHigh = findOutcome(decision, high);
   const [lowCost, highCost] = [formatHourCost(low), formatHourCost(high)];
   return haveSameWinners(atLow, atHigh)
-    ? `At ${lowCost} to ${highCost} an hour down, ${describeOutcomes(atLow, atHigh)}`
-    : `It depends on what an hour down costs. At ${lowCost}, ${describeOutcomes(atLow)} At ${highCost}, ${describeOutcomes(atHigh)}`;
+    ? `At ${lowCost} to ${highCost} an hour down, ${describeOutcomes(decision, atLow, atHigh)}`
+    : `It depends on what an hour down costs. At ${lowCost}, ${describeOutcomes(decision, atLow)} At ${highCost}, ${describeOutcomes(decision, atHigh)}`;
 }
 
 /** Returns `undefined` until every option has a total, because an unpriced option could be the cheapest. */

@@ -1,10 +1,10 @@
-/** The yearly cost of all chosen options, for the roll-up. */
+/** A year's cost of all chosen options, for the roll-up. */
 import { evaluate } from "@fieldbook/content/calculators";
 import { calculateDecision } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import { readRecord } from "./entries.ts";
 import type { Entries } from "./entries.ts";
-import { formats } from "./format-number.ts";
+import { describePeriod, formats } from "./format-number.ts";
 
 /** One reader's entries, or each decision's own if a team recorded them. */
 type EntrySource = Entries | ((decision: DecisionData) => Entries);
@@ -15,7 +15,7 @@ function listCosts(decisions: readonly DecisionData[], source: EntrySource, toda
     const entries = typeof source === "function" ? source(decision) : source;
     const values = calculateDecision(decision, entries);
     const chosen = readRecord(decision, entries, today).option?.costs ?? {};
-    return Object.entries(chosen).map(([item, formula]) => ({ item, dollars: evaluate(formula, values) }));
+    return Object.entries(chosen).map(([item, formula]) => ({ decision, item, dollars: evaluate(formula, values) }));
   });
   return Map.groupBy(
     costs.filter(({ dollars }) => dollars !== 0),
@@ -25,7 +25,9 @@ function listCosts(decisions: readonly DecisionData[], source: EntrySource, toda
 
 /** Describes the total in plain text, or returns "" if no chosen option costs money. */
 export function describeTotalCost(decisions: readonly DecisionData[], entries: EntrySource, today: string): string {
-  const items = [...listCosts(decisions, entries, today)].map(([item, costs]) => ({
+  const costsByItem = listCosts(decisions, entries, today);
+  const period = describePeriod([...costsByItem.values()].flat().map(({ decision }) => decision));
+  const items = [...costsByItem].map(([item, costs]) => ({
     item,
     // The larger purchase covers the smaller one.
     dollars: Math.max(...costs.map(({ dollars }) => dollars)),
@@ -36,7 +38,7 @@ export function describeTotalCost(decisions: readonly DecisionData[], entries: E
   const total = formats.roughDollars(priced.reduce((sum, { dollars }) => sum + dollars, 0));
   const parts = priced.map(({ item, dollars, note }) => `${formats.roughDollars(dollars)} for ${item}${note}`);
   return [
-    ...(priced.length === 0 ? [] : [`These choices cost about ${total} a year: ${parts.join("; ")}.`]),
+    ...(priced.length === 0 ? [] : [`These choices cost about ${total} ${period}: ${parts.join("; ")}.`]),
     ...(unpriced.length === 0 ? [] : [`Not counted until you enter the numbers: ${unpriced.join("; ")}.`]),
   ].join(" ");
 }
