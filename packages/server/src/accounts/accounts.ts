@@ -17,7 +17,7 @@ import { becomeOwner, updateProfile } from "./update-profile.ts";
 import { listUsers } from "./list-users.ts";
 import type { TeamUser } from "./list-users.ts";
 import { findActor } from "./find-actor.ts";
-import { maxPasswordLength, minPasswordLength } from "./passwords.ts";
+import { assertAddressIsFree, assertPasswordLength } from "./join-problems.ts";
 import { parseResetUserId, buildInvitationEvent, createInvitation } from "./create-invitation.ts";
 import type { OpenInvitation } from "./create-invitation.ts";
 import { cancelResetLinks, revokeAccess } from "./revoke-access.ts";
@@ -119,9 +119,7 @@ export class Accounts {
     } catch (error) {
       if (error instanceof AccountError) throw error;
       if (!isRejectedStatement(error)) ignoreClientError(error);
-      throw new AccountError(
-        "The account couldn't be created. Enter a name, an email address that isn't in use, and a password of 12 to 256 characters.",
-      );
+      throw new AccountError("The account couldn't be created. Check the name and email address, and try again.");
     }
   }
 
@@ -152,6 +150,8 @@ export class Accounts {
     headers: Headers,
   ): Promise<Headers> {
     if (!canUsePassword(this.#settings, invitation.role)) throw new AccountError(ssoOnly);
+    await assertAddressIsFree(tx, newUser.email);
+    assertPasswordLength(newUser.password);
     const created = await signIn.api.signUpEmail({ body: { ...newUser }, headers, returnHeaders: true });
     const { id } = created.response.user;
     const role = invitation.role as Role;
@@ -200,10 +200,8 @@ export class Accounts {
     hash: string,
   ): Promise<undefined> {
     const user = await tx.selectFrom("user").select(["email", "role"]).where("id", "=", id).executeTakeFirst();
-    const hasValidLength = password.length >= minPasswordLength && password.length <= maxPasswordLength;
-    if (user === undefined || user.email !== email || !hasValidLength) {
-      throw new AccountError("Enter your account's email address and a password of 12 to 256 characters.");
-    }
+    if (user?.email !== email) throw new AccountError("Enter the email address of the account that this link is for.");
+    assertPasswordLength(password);
     if (!canUsePassword(this.#settings, user.role)) throw new AccountError(ssoOnly);
     const { internalAdapter } = await signIn.$context;
     const signInMethods = tx.selectFrom("account").select("userId").where("userId", "=", id);

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { AccountError } from "../account-error.ts";
 import { markSignedOut } from "../account-cookie.ts";
 import { recordFailedSignIn } from "../failed-sign-ins.ts";
+import { passwordLengthProblem } from "../join-problems.ts";
 import { sanitizeReturnUrl } from "../return-url.ts";
 import {
   renderForgotPasswordPage,
@@ -32,6 +33,23 @@ const signInForm = v.object({ email, password });
 const invitationForm = v.object({ invitation: text(100), name: nameField, email, password });
 const forgotPasswordForm = v.object({ email });
 const newPasswordForm = v.object({ secret: text(100), email, password });
+
+const linkProblem =
+  "The link is incomplete. Open it again from your email or message, and check that it wasn't cut off.";
+
+/** How to fix each field of the forms that a link opens. */
+const fieldProblems: Readonly<Record<string, string>> = {
+  invitation: linkProblem,
+  secret: linkProblem,
+  name: "Enter a name of up to 80 characters.",
+  email: "Enter a full email address, such as dana@example.org.",
+  password: passwordLengthProblem,
+};
+
+const describeFields = (issues: readonly v.BaseIssue<unknown>[]): string =>
+  [
+    ...new Set(issues.map((issue) => fieldProblems[v.getDotPath(issue) ?? ""] ?? "Fill in every field with text.")),
+  ].join(" ");
 
 /** The pages available without a session: sign-in, joining, and password reset. */
 export function signInPages(pages: Hono, options: AccountPageOptions): void {
@@ -126,7 +144,7 @@ function invitationRoutes(pages: Hono, options: AccountPageOptions): void {
   pages.post("/invitation/", async (context) =>
     withAttemptLimits(context, options, await readSubmittedEmail(context), async () => {
       const parsed = await readForm(context, invitationForm);
-      if (!parsed.success) return showJoinError(context, "Fill in every field.");
+      if (!parsed.success) return showJoinError(context, describeFields(parsed.issues));
       const { invitation, ...fields } = parsed.output;
       try {
         return redirectWithCookies(context, await accounts.accept(invitation, fields, context.req.raw.headers), "/");
@@ -182,7 +200,7 @@ function newPasswordRoutes(pages: Hono, options: AccountPageOptions): void {
           renderNewPasswordPage(await readSubmittedFields(context), errorMessage),
           400,
         );
-      if (!parsed.success) return showResetError("Fill in every field.");
+      if (!parsed.success) return showResetError(describeFields(parsed.issues));
       const { secret, ...fields } = parsed.output;
       try {
         const headers = await options.accounts.accept(secret, { name: "", ...fields }, context.req.raw.headers);
