@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, it } from "vitest";
+import { readTables } from "../data/copy-tables.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import { openMailServer } from "../mail/mail-server.ts";
 import { startSmtp } from "../mail/smtp.fixture.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import { Accounts } from "./accounts.ts";
 import { AccountMailer } from "./account-mailer.ts";
+import { InvitationQueue } from "./invitation-queue.ts";
 import { createUser } from "./users.fixture.ts";
 import { createTestSettings } from "./team-settings.fixture.ts";
 
@@ -32,10 +34,25 @@ describe("account emails", () => {
       const accounts = new Accounts(store, createTestSettings(publicUrl));
       const { person: owner } = await createUser(accounts, "Ada");
       const errors: unknown[] = [];
-      const options = { store, accounts, publicUrl, onError: (error: unknown) => errors.push(error) };
+      const createQueue = () => new InvitationQueue({ ...createTestSettings(publicUrl), store, sendsMail: true });
+      /** Runs a round as a server does after a restart, with nothing in memory. */
+      const sendQueued = () => createQueue().send({ site: publicUrl, deliver: server.deliver });
+      const invitations = createQueue();
+      const options = { store, accounts, invitations, publicUrl, onError: (error: unknown) => errors.push(error) };
       const mailer = new AccountMailer({ ...options, deliver: server.deliver });
       const advance = (ms: number): void => void (clockOffset += ms);
-      return { store, smtp, accounts, owner, errors, mailer, manualMailer: new AccountMailer(options), advance };
+      return {
+        store,
+        smtp,
+        accounts,
+        owner,
+        errors,
+        mailer,
+        manualMailer: new AccountMailer(options),
+        options,
+        advance,
+        sendQueued,
+      };
     };
 
     it("send an invitation link whose secret never reaches a server", async () => {
@@ -67,9 +84,9 @@ describe("account emails", () => {
     });
 
     it("return the link without waiting for a slow mail server", async () => {
-      const { store, accounts, owner } = await start();
+      const { options, owner } = await start();
       const deliver = (): Promise<void> => new Promise(() => {});
-      const mailer = new AccountMailer({ store, accounts, publicUrl, deliver, onError: () => {}, requestWaitMs: 1 });
+      const mailer = new AccountMailer({ ...options, deliver, requestWaitMs: 1 });
       expect((await mailer.invite(owner, "reader", bob.email)).mail?.problem).toContain("may still deliver");
     });
 
@@ -123,24 +140,55 @@ describe("account emails", () => {
     });
 
     it("retry a reset link after an outage, until it expires", async () => {
-      const { smtp, mailer, advance } = await start();
+      const { smtp, mailer, advance, sendQueued } = await start();
       smtp.rejectConnections(true);
       mailer.requestPasswordReset(ada.email);
       await mailer.idle();
       smtp.rejectConnections(false);
-      await mailer.sendUnsent();
+      await sendQueued();
       expect(smtp.emails).toHaveLength(0);
       advance(59 * 60_000);
-      await mailer.sendUnsent();
-      await mailer.sendUnsent();
+      await sendQueued();
+      await sendQueued();
       expect(smtp.emails).toHaveLength(1);
       smtp.rejectConnections(true);
       mailer.requestPasswordReset(ada.email);
       await mailer.idle();
       smtp.rejectConnections(false);
       advance(61 * 60_000);
-      await mailer.sendUnsent();
+      await sendQueued();
       expect(smtp.emails).toHaveLength(1);
+    });
+
+    it("send every kind of deferred link after a restart, without storing a secret", async () => {
+      const { store, smtp, accounts, owner, mailer, advance, sendQueued } = await start();
+      smtp.fail("RCPT TO", 451);
+      const links = [await mailer.invite(owner, "reader", bob.email), await mailer.issuePasswordReset(owner, owner.id)];
+      mailer.requestPasswordReset(ada.email);
+      await mailer.idle();
+      smtp.reject(false);
+      advance(60_000);
+      await sendQueued();
+      await sendQueued();
+      const secrets = smtp.emails.map((mail) => /\/#([\w-]{43})\s/.exec(decodeMail(mail))![1]!);
+      expect(secrets).toEqual([expect.any(String), ...links.map(({ secret }) => secret)]);
+      for await (const { rows } of readTables(store))
+        for (const secret of secrets) expect(JSON.stringify(rows)).not.toContain(secret);
+      await accounts.accept(secrets[0]!, { ...ada, name: "", password: newPassword }, new Headers());
+      expect(await accounts.signIn(ada.email, newPassword, new Headers())).toBeDefined();
+    });
+
+    it("drop a blocked user's queued reset link, and keep everyone else's", async () => {
+      const { smtp, accounts, owner, mailer, advance, sendQueued } = await start();
+      const { person } = await createUser(accounts, "Bob", await accounts.invite(owner, "reader"));
+      smtp.fail("RCPT TO", 451);
+      for (const { email } of [ada, bob]) mailer.requestPasswordReset(email);
+      await mailer.idle();
+      await accounts.updateUser(owner, person.id, "shut-out");
+      smtp.reject(false);
+      advance(60_000);
+      await sendQueued();
+      expect(smtp.emails.map((mail) => /^To: (\S+)/m.exec(mail)?.[1])).toEqual([ada.email]);
     });
 
     it("log a failed delivery without naming the recipient", async () => {

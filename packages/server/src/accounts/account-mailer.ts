@@ -1,15 +1,16 @@
-import { MailError } from "../mail/mail-error.ts";
 import type { MailFailure } from "../mail/mail-error.ts";
-import type { Deliver, Mail } from "../mail/mail-server.ts";
-import { stopsRound, tryToSend } from "../mail/retry.ts";
+import type { Deliver } from "../mail/mail-server.ts";
+import { tryToSend } from "../mail/retry.ts";
+import type { DeliveryOptions, DeliveryResult } from "../mail/retry.ts";
 import { isRejectedStatement } from "../data/dialects.ts";
 import type { Store } from "../data/store.ts";
 import { RateLimiter } from "../security/rate-limiter.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import type { Accounts } from "./accounts.ts";
 import type { Actor, Role } from "./actor.ts";
-import { formatInvitationMail, buildSecretUrl, formatPasswordResetMail } from "./link-emails.ts";
+import { buildSecretUrl } from "./link-emails.ts";
 import { createInvitation } from "./create-invitation.ts";
+import type { InvitationQueue } from "./invitation-queue.ts";
 
 /** A one-time link for a single recipient. */
 export interface IssuedLink {
@@ -32,6 +33,8 @@ export interface SendResult {
 export interface AccountMailerOptions {
   readonly store: Store;
   readonly accounts: Accounts;
+  /** Holds each link's email until the mail server accepts it. */
+  readonly invitations: InvitationQueue;
   /** The handbook's public URL, without a trailing slash. */
   readonly publicUrl: string;
   /** Default: no email is sent, and owners share links themselves. */
@@ -47,15 +50,14 @@ export interface AccountMailerOptions {
  */
 const resetLimit = { burst: 3, perMinute: 1 / 20 };
 const resetTtlMs = 60 * 60 * 1_000;
-const resetRetryMs = 60_000;
+
+type Attempt = (options: DeliveryOptions) => Promise<DeliveryResult | "not-wanted">;
 
 /** Creates invitation and password reset links, and emails them if a mail server is configured. */
 export class AccountMailer {
   readonly #options: AccountMailerOptions;
   readonly #resetLimiter = new RateLimiter(resetLimit);
   #inFlight = Promise.resolve();
-  /** Held only in memory because the links are secret. After a restart, users request a new one. */
-  readonly #unsent: { readonly mail: Mail; readonly until: number; readonly retryAt: number }[] = [];
   /** Reset requests that have no link yet, because the database was down. Their deadlines, by address. */
   readonly #pendingResets = new Map<string, number>();
 
@@ -72,29 +74,24 @@ export class AccountMailer {
    * @throws AccountError if the actor isn't an owner.
    */
   async invite(actor: Actor, role: Role, email?: string): Promise<IssuedLink> {
-    const { accounts, publicUrl } = this.#options;
-    const secret = await accounts.invite(actor, role, email);
-    const link = buildSecretUrl(publicUrl, "invitation", secret);
-    if (email === undefined) return { secret, link, mail: null };
-    return {
-      secret,
-      link,
-      mail: await this.#sendWithTimeout(formatInvitationMail(email, actor.name, publicUrl, secret)),
-    };
+    return this.#issue("invitation", await this.#options.accounts.invite(actor, role, email), email);
   }
 
   /** @throws AccountError if the actor isn't an owner or the user doesn't exist. */
   async issuePasswordReset(actor: Actor, personId: string): Promise<IssuedLink> {
-    const { accounts, publicUrl } = this.#options;
+    const { accounts } = this.#options;
     const secret = await accounts.issuePasswordReset(actor, personId);
-    const link = buildSecretUrl(publicUrl, "new-password", secret);
-    const user = (await accounts.listUsers()).find(({ id }) => id === personId);
-    if (user === undefined) return { secret, link, mail: null };
-    return {
-      secret,
-      link,
-      mail: await this.#sendWithTimeout(formatPasswordResetMail(user.email, link, "seven days")),
-    };
+    return this.#issue("new-password", secret, (await accounts.listUsers()).find(({ id }) => id === personId)?.email);
+  }
+
+  /** Queues a new link's email, and makes the first attempt right away, so that the owner sees the result. */
+  async #issue(page: "invitation" | "new-password", randomSecret: string, to: string | undefined): Promise<IssuedLink> {
+    const { invitations, publicUrl } = this.#options;
+    if (to === undefined || !this.sendsMail)
+      return { secret: randomSecret, link: buildSecretUrl(publicUrl, page, randomSecret), mail: null };
+    const { secret, leased } = await invitations.enqueue(randomSecret);
+    const mail = await this.#sendWithTimeout(to, (options) => invitations.sendLeased(leased, options));
+    return { secret, link: buildSecretUrl(publicUrl, page, secret), mail };
   }
 
   /** Sends a test email to the actor. Returns null if email isn't configured. */
@@ -103,7 +100,8 @@ export class AccountMailer {
     const account = getAccountDatabase(store).selectFrom("user").select("email").where("id", "=", actor.id);
     const to = (await account.executeTakeFirst())?.email;
     const text = `Email works. This message was sent by the handbook at ${publicUrl}/\n`;
-    return to === undefined ? null : this.#sendWithTimeout({ to, subject: "[Fieldbook] Test email", text });
+    if (to === undefined) return null;
+    return this.#sendWithTimeout(to, (options) => tryToSend({ to, subject: "[Fieldbook] Test email", text }, options));
   }
 
   /**
@@ -132,7 +130,7 @@ export class AccountMailer {
   }
 
   async #sendPasswordReset(email: string): Promise<void> {
-    const { store, publicUrl } = this.#options;
+    const { store, invitations } = this.#options;
     const db = getAccountDatabase(store);
     const user = await db
       .selectFrom("user")
@@ -144,60 +142,43 @@ export class AccountMailer {
       .executeTakeFirst();
     if (user === undefined || Boolean(user.shutOut)) return;
     const invite = { role: `new-password:${user.id}`, invitedBy: null, ttlMs: resetTtlMs } as const;
-    const secret = await db.transaction().execute((tx) => createInvitation(store, tx, invite));
-    const mail = formatPasswordResetMail(email, buildSecretUrl(publicUrl, "new-password", secret), "an hour");
-    const until = store.now() + resetTtlMs;
-    const sent = await this.#send(mail);
-    if (isTemporary(sent?.failure)) this.#unsent.push({ mail, until, retryAt: store.now() + resetRetryMs });
+    const { leased } = await db
+      .transaction()
+      .execute(async (tx) => invitations.enqueue(await createInvitation(store, tx, invite), tx));
+    await this.#send(email, (options) => invitations.sendLeased(leased, options));
   }
 
-  /** Retries password reset emails that failed temporarily, until their links expire. */
+  /** Retries the password resets that were requested while the database was down, for up to an hour. */
   async sendUnsent(): Promise<void> {
-    const { store, deliver, publicUrl } = this.#options;
-    if (deliver === undefined) return;
-    const now = store.now();
+    const now = this.#options.store.now();
     const pending = [...this.#pendingResets].filter(([, deadline]) => deadline > now);
     this.#pendingResets.clear();
     for (const [email, deadline] of pending) await this.#tryPasswordReset(email, deadline);
-    const valid = this.#unsent.splice(0).filter(({ until }) => until > now);
-    const waiting = valid.filter(({ retryAt }) => retryAt <= now);
-    this.#unsent.push(...valid.filter(({ retryAt }) => retryAt > now));
-    for (const [index, entry] of waiting.entries()) {
-      // The first failure is already in the log.
-      const result = await tryToSend(entry.mail, { site: publicUrl, deliver });
-      if (isTemporary(result)) this.#unsent.push({ ...entry, retryAt: store.now() + resetRetryMs });
-      if (!stopsRound(result)) continue;
-      this.#unsent.push(...waiting.slice(index + 1));
-      return;
-    }
   }
 
   /** Sends an email during a request. If the mail server is slow, this returns early and the delivery continues. */
-  async #sendWithTimeout(mail: Mail): Promise<SendResult | null> {
+  async #sendWithTimeout(to: string, attempt: Attempt): Promise<SendResult | null> {
     const { requestWaitMs = 15_000 } = this.#options;
     const problem = `The mail server hasn't responded in ${requestWaitMs / 1_000} s, but may still deliver the email. If it doesn't, check the host and port in FIELDBOOK_SMTP_URL.`;
     const slow = Promise.withResolvers<SendResult>();
-    const timer = setTimeout(() => slow.resolve({ to: mail.to, accepted: false, problem }), requestWaitMs);
-    return Promise.race([this.#send(mail), slow.promise]).finally(() => clearTimeout(timer));
+    const timer = setTimeout(() => slow.resolve({ to, accepted: false, problem }), requestWaitMs);
+    return Promise.race([this.#send(to, attempt), slow.promise]).finally(() => clearTimeout(timer));
   }
 
-  async #send(mail: Mail): Promise<SendResult | null> {
-    const { deliver, onError } = this.#options;
+  /** Makes the first attempt. If the queue's database fails, the email stays leased, and is sent once that expires. */
+  async #send(to: string, attempt: Attempt): Promise<SendResult | null> {
+    const { deliver, publicUrl, onError } = this.#options;
     if (deliver === undefined) return null;
-    try {
-      await deliver(mail);
-      return { to: mail.to, accepted: true };
-    } catch (error) {
-      const problem = error instanceof Error ? error.message : String(error);
-      onError(problem);
-      return {
-        to: mail.to,
-        accepted: false,
-        problem,
-        failure: error instanceof MailError ? error.failure : "rejected",
-      };
-    }
+    let outcome: SendResult = { to, accepted: false };
+    const onAttempt = (problem: string | undefined): void => {
+      if (problem !== undefined) onError(problem);
+      outcome = problem === undefined ? { to, accepted: true } : { to, accepted: false, problem };
+    };
+    const result = await attempt({ site: publicUrl, deliver, onAttempt, onGiveUp: onError }).catch(
+      (error: unknown) => void onError(error),
+    );
+    return result === undefined || result === "sent" || result === "not-wanted"
+      ? outcome
+      : { ...outcome, failure: result };
   }
 }
-
-const isTemporary = (result: string | undefined): boolean => result === "unavailable" || result === "deferred";

@@ -17,6 +17,6 @@ export function formatInvitationMail(to: string, inviter: string, publicUrl: str
 
 /** @param validFor For example, "an hour". */
 export function formatPasswordResetMail(to: string, link: string, validFor: string): Mail {
-  const text = `Use this link to reset your handbook password. It expires in ${validFor}:\n${link}\n\nResetting your password ends all your sessions and revokes your tokens. ${footer}\n`;
+  const text = `Use this link to reset your handbook password. It expires ${validFor} after it was requested:\n${link}\n\nResetting your password ends all your sessions and revokes your tokens. ${footer}\n`;
   return { to, subject: "[Fieldbook] Reset your password", text, key: link };
 }

@@ -59,8 +59,8 @@ const anonymousWriteLimit = { burst: 300, perMinute: 600 };
 /** Creates the authentication layer that sits in front of all other routes. */
 export function createTeam({ store, settings, deliver, onError = () => {} }: TeamOptions): Team {
   const accounts = new Accounts(store, settings);
-  const mailer = new AccountMailer({ store, accounts, publicUrl: settings.publicUrl, deliver, onError });
-  const invitations = new InvitationQueue({ ...settings, store, sendsMail: mailer.sendsMail });
+  const invitations = new InvitationQueue({ ...settings, store, sendsMail: deliver !== undefined });
+  const mailer = new AccountMailer({ store, accounts, invitations, publicUrl: settings.publicUrl, deliver, onError });
   const renewedCookies: RenewedCookies = new WeakMap();
   const identify = identifyRequest(store, accounts, renewedCookies);
   const getIpAddress = (context: Context): string =>
