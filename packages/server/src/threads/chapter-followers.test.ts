@@ -18,14 +18,15 @@ describe("a chapter", () => {
       const store = await open();
       const accounts = new Accounts(store, createTestSettings("https://handbook.example.org"));
       const { person: ada } = await createUser(accounts, "Ada");
-      const start = (kind: "question" | "correction") => startThread(store, ben, { kind, chapter, body: "See here" });
+      const start = (kind: "question" | "correction" | "field-report") =>
+        startThread(store, ben, { kind, chapter, body: "See here" });
       const countNotifications = async ({ id }: Actor) => (await readNotifications(store.db, id)).length;
       await followChapter(store, cy, chapter, true);
       expect([
         await readNotificationLevel(store, ada, chapter),
         await readNotificationLevel(store, cy, chapter),
       ]).toEqual(["to-settle", "all"]);
-      await start("question");
+      await start("field-report");
       expect([await countNotifications(ada), await countNotifications(cy), await countNotifications(ben)]).toEqual([
         0, 1, 0,
       ]);
@@ -34,6 +35,20 @@ describe("a chapter", () => {
       for (const user of [ada, cy]) await followChapter(store, user, chapter, false);
       await start("correction");
       expect([await countNotifications(ada), await countNotifications(cy)]).toEqual([1, 2]);
+    });
+
+    it.each([
+      [undefined, 1],
+      ["A team", 1],
+      ["bob@example.org", 0],
+    ])("with the owner %j sends the editors %i notifications of a question", async (owner, count) => {
+      const store = await open();
+      const accounts = new Accounts(store, createTestSettings("https://handbook.example.org"));
+      const { person: ada } = await createUser(accounts, "Ada");
+      const { person: bob } = await createUser(accounts, "Bob", await accounts.invite(ada, "reader"));
+      await startThread(store, ben, { kind: "question", chapter, body: "Why?", owner });
+      expect(await readNotifications(store.db, ada.id)).toHaveLength(count);
+      expect(await readNotifications(store.db, bob.id)).toHaveLength(1 - count);
     });
   });
 });

@@ -78,13 +78,13 @@ export async function listChapterRecipients(
     .execute();
   const recipients = new Set(preferences.filter(({ active }) => active === 1).map(({ person_id }) => person_id));
   const unfollowed = new Set(preferences.filter(({ active }) => active === 0).map(({ person_id }) => person_id));
-  const owners = owner === undefined ? undefined : await findOwners(tx, owner);
-  for (const person of owners?.filter(({ id }) => !unfollowed.has(id)) ?? []) {
+  const owners = owner === undefined ? [] : await findOwners(tx, owner);
+  for (const person of owners.filter(({ id }) => !unfollowed.has(id))) {
     await upsertPerson(tx, person);
     recipients.add(person.id);
   }
-  // If the owner is a team or has left, someone still has to hear the question.
-  if (kindsToSettle.includes(kind) || (kind === "question" && owners?.length === 0)) {
+  // If there's no owner, or it's a team or has left, someone still has to hear the question.
+  if (kindsToSettle.includes(kind) || (kind === "question" && owners.length === 0)) {
     const editors = await (tx as unknown as Transaction<AccountTables>)
       .selectFrom("user")
       .select(["id", "name", "shutOut"])

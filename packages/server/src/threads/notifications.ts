@@ -107,15 +107,30 @@ export async function countUnread(db: Kysely<Tables>, personId: string): Promise
   return count;
 }
 
-/** Marks notifications as read, up to and including `upTo`. */
-export async function markRead(store: Store, personId: string, upTo: string): Promise<void> {
+/**
+ * Marks notifications as read, up to and including `upTo`.
+ *
+ * @param threadId Default: every thread.
+ */
+export async function markRead(store: Store, personId: string, upTo: string, threadId?: string): Promise<void> {
   await store.db.transaction().execute(async (tx) => {
     await tx
       .updateTable("notification")
       .set({ read_at: store.now() })
       .where("person_id", "=", personId)
       .where("id", "<=", upTo)
+      .$if(threadId !== undefined, (query) => query.where("thread_id", "=", threadId!))
       .where("read_at", "is", null)
       .execute();
   });
+}
+
+/** Returns the ID of a user's newest unread notification about a thread. */
+export async function findNewestUnread(db: Kysely<Tables>, personId: string, threadId: string) {
+  const unread = db
+    .selectFrom("notification")
+    .select("id")
+    .where("person_id", "=", personId)
+    .where("read_at", "is", null);
+  return (await unread.where("thread_id", "=", threadId).orderBy("id", "desc").limit(1).executeTakeFirst())?.id;
 }

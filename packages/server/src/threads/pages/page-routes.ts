@@ -13,7 +13,7 @@ import { deletePost, deleteThread } from "../delete-content.ts";
 import { editPost, reply, setSubscription, unsubscribeByToken } from "../write-threads.ts";
 import { submitThread } from "../submit-thread.ts";
 import { followChapter, readNotificationLevel } from "../chapter-followers.ts";
-import { notificationRoutes } from "./notification-routes.ts";
+import { clearingNotifications, notificationRoutes } from "./notification-routes.ts";
 import type { NotificationPagesOptions } from "./notification-routes.ts";
 import { renderEditSection } from "../../suggestions/edit-templates.ts";
 import { acceptRoute } from "../../suggestions/accept-route.ts";
@@ -201,19 +201,14 @@ function threadRoutes(pages: Hono, options: ThreadPagesOptions): void {
     const status = formError === undefined ? 200 : 400;
     return show(templates.getThreadTitle(cached.thread), main, status, `/feeds/threads/${cached.thread.id}.atom`);
   };
-  pages.get(
-    `${threadPath}/`,
-    page(options, async (request) => showThread(request)),
-  );
-  pages.get(
-    `${threadPath}/part`,
-    page(options, async ({ context, actor }) => {
-      const { cached } = await getThreadCache(store).read(getParam(context, "thread"));
-      const note = await renderSubjectNotes(store, subjects, cached.thread, actor, true);
-      const edits = await renderEditSection(store, subjects, cached, actor);
-      return sendFragment(context, { cached, note, posts: await postCache.render(cached, actor), edits, actor });
-    }),
-  );
+  const showFragment = async ({ context, actor }: PageRequest): Promise<Response> => {
+    const { cached } = await getThreadCache(store).read(getParam(context, "thread"));
+    const note = await renderSubjectNotes(store, subjects, cached.thread, actor, true);
+    const edits = await renderEditSection(store, subjects, cached, actor);
+    return sendFragment(context, { cached, note, posts: await postCache.render(cached, actor), edits, actor });
+  };
+  pages.get(`${threadPath}/`, page(options, clearingNotifications(options, showThread)));
+  pages.get(`${threadPath}/part`, page(options, clearingNotifications(options, showFragment)));
   pages.post(
     `${threadPath}/posts`,
     page(options, async (request) => {

@@ -62,15 +62,21 @@ const renderOptions = (
 /** Chapter titles by ID. */
 export type ChapterTitles = ReadonlyMap<string, string>;
 
+/** Whether an ID is that of an edition's ordinary page, which isn't a chapter and has no tabs for audiences. */
+export const isOwnPage = (id: string): boolean => id.startsWith("pages/");
+
 /** A removed chapter has no title, so derive one from an ID such as "operate/tail-latency". */
 function formatChapterName(chapter: string, titles: ChapterTitles): string {
   // A deleted page's ID gets a suffix when another page takes its name.
   const name = chapter.replaceAll(/^.*\/|-deleted-[\da-f-]{36}$/g, "").replaceAll("-", " ");
-  return titles.get(chapter) ?? `“${name}”, a chapter that no longer exists`;
+  return titles.get(chapter) ?? `“${name}”, a ${isOwnPage(chapter) ? "page" : "chapter"} that no longer exists`;
 }
 
-export const renderChapterLink = (chapter: string, url: string, titles: ChapterTitles): Html =>
-  markup`<a href="${url}">${formatChapterName(chapter, titles)}</a>`;
+/** Links to a chapter. A removed one is only named. A site that was built without its text has no titles at all. */
+export const renderChapterLink = (chapter: string, titles: ChapterTitles): Html =>
+  titles.has(chapter) || titles.size === 0
+    ? markup`<a href="/${chapter}/">${formatChapterName(chapter, titles)}</a>`
+    : markup`${formatChapterName(chapter, titles)}`;
 
 const renderChapterField = (selected: string | undefined, titles: ChapterTitles, emptyLabel: string): Html => {
   const isListed = titles.has(selected ?? "") || selected === undefined || selected === "";
@@ -94,7 +100,7 @@ const renderThreadItem = (thread: Thread, titles: ChapterTitles): Html =>
       ${kindNames[thread.kind]} · ${describeState(thread)} · ${formatPostCount(thread.postCount)} · <bdi>${thread.author.name}</bdi> ·
       ${formatTime(thread.activeAt)}${
         thread.chapter !== "" &&
-        markup` · ${renderChapterLink(thread.chapter, `/threads/in/${thread.chapter}/`, titles)}`
+        markup` · <a href="/threads/in/${thread.chapter}/">${formatChapterName(thread.chapter, titles)}</a>`
       }
     </div>
   </li>`;
@@ -110,7 +116,7 @@ export function listPage(
   for (const [name, value] of Object.entries(filter)) if (typeof value === "string") url.set(name, value);
   if (next !== undefined) url.set("after", next);
   const chapter = filter.chapter ?? "";
-  return markup`<h1>Discussion${chapter !== "" && markup` of ${renderChapterLink(chapter, `/${chapter}/`, titles)}`}</h1>
+  return markup`<h1>Discussion${chapter !== "" && markup` of ${renderChapterLink(chapter, titles)}`}</h1>
     <p class="threads-muted">${counts.open} open, ${counts.resolved} resolved</p>
     <form class="threads-filter" method="get" action="/threads/">
       <label
@@ -298,7 +304,8 @@ export const renderMessagePage = (title: string, text: string, thread?: string):
 
 const notificationDescriptions: Readonly<Record<NotificationLevel, string>> = {
   all: "You're notified of everything new in this chapter.",
-  "to-settle": "You're notified of corrections, counterexamples, and decisions in this chapter.",
+  "to-settle":
+    "You're notified of corrections, counterexamples, and decisions in this chapter, and of questions if it has no owner.",
   none: "You aren't notified of new threads in this chapter.",
 };
 

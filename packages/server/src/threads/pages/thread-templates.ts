@@ -10,6 +10,7 @@ import {
   replyLabel,
   renderAuthorField,
   renderBodyField,
+  isOwnPage,
   renderChapterLink,
   renderKeyField,
   labels,
@@ -35,8 +36,8 @@ export function renderThreadHeader({ thread, subjects, titles }: ThreadView): Ht
   return markup`<h1 dir="auto">${getThreadTitle(thread)}</h1>
     <p class="threads-muted">
       ${kindNames[thread.kind]} ·
-      ${describeState(thread)}${thread.option !== undefined && markup`: <bdi>${thread.option}</bdi>`}${thread.lens !== null && markup` · ${thread.lens}`}${
-        thread.chapter !== "" && markup` · ${renderChapterLink(thread.chapter, `/${thread.chapter}/`, titles)}`
+      ${describeState(thread)}${thread.option !== undefined && markup`: <bdi>${thread.option}</bdi>`}${thread.lens !== null && !isOwnPage(thread.chapter) && markup` · ${labels.lens}: ${thread.lens}`}${
+        thread.chapter !== "" && markup` · ${renderChapterLink(thread.chapter, titles)}`
       }
       · <a href="/feeds/threads/${thread.id}.atom">Atom</a>
     </p>

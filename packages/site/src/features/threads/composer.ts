@@ -34,7 +34,8 @@ const getDraftKey = ({ selection, run, isAboutTitle }: ComposerOptions): string 
   if (selection.kind === "claim") {
     return `claim:${selection.claim}${selection.figure === undefined ? "" : ":figure"}${run === undefined ? "" : ":run"}`;
   }
-  return selection.kind === "block" ? selection.block : `${selection.block}:${selection.start}`;
+  // A draft's suggestion replaces the whole selection, so it would delete the rest of a longer one.
+  return selection.kind === "block" ? selection.block : `${selection.block}:${selection.start}-${selection.end}`;
 };
 
 const renderNote = (text: string): HTMLElement => make("p", { class: "thread-muted" }, text);

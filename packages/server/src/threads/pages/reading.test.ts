@@ -1,0 +1,29 @@
+import { expect, it } from "vitest";
+import type { Actor } from "../../accounts/actor.ts";
+import { describeEachStore } from "../../data/each-store.fixture.ts";
+import { createDiscussion } from "../../discussion.ts";
+import { followChapter } from "../chapter-followers.ts";
+import { readNotifications } from "../notifications.ts";
+import { startThread } from "../write-threads.ts";
+
+const [ada, ben, cy] = ["ada", "ben", "cy"].map((id): Actor => ({ id, name: id, role: "contributor" }));
+const chapter = "operate/queues";
+
+describeEachStore(({ open }) => {
+  it.each([
+    ["its page", "", ada!, true],
+    ["its card in a chapter", "part", ada!, true],
+    ["a token", "", { ...ada!, scope: "read" } as const, false],
+  ])("reading a thread through %s", async (_, suffix, reader, isCleared) => {
+    const store = await open();
+    for (const follower of [ada!, cy!]) await followChapter(store, follower, chapter, true);
+    const start = async () => (await startThread(store, ben!, { kind: "question", chapter, body: "Why?" })).threadId;
+    const [earlier, read] = [await start(), await start()];
+    const app = createDiscussion({ store, identify: async () => reader, localOnly: true });
+    expect((await app.request(`http://localhost/threads/${read}/${suffix}`)).status).toBe(200);
+    const listUnread = async ({ id }: Actor) =>
+      (await readNotifications(store.db, id)).filter(({ readAt }) => readAt === null).map(({ threadId }) => threadId);
+    expect(await listUnread(ada!)).toEqual(isCleared ? [earlier] : [read, earlier]);
+    expect(await listUnread(cy!)).toEqual([read, earlier]);
+  });
+});
