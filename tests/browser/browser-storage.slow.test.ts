@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { whyNoChromium } from "./chromium.ts";
+import { readToSummary } from "./read-to-summary.ts";
 import { useSite, wide } from "./site-visits.ts";
 
 const site = useSite();
@@ -33,7 +34,7 @@ describe.skipIf(whyNoChromium !== undefined)(`state stored in the browser ${whyN
       await page.locator("#limits").scrollIntoViewIfNeeded();
       await page.locator('.chapter-tabs [href="#lesson"]').click();
       expect(await entry.getAttribute("data-done")).toBeNull();
-      await page.locator("#summary").scrollIntoViewIfNeeded();
+      await readToSummary(page);
       await expect.poll(() => entry.getAttribute("data-done")).toBe("");
       await page.goto(`${site.url}/short-book/`);
       await page.locator('.step[data-step="chapter:physics/replication"][data-done]').waitFor({ state: "attached" });

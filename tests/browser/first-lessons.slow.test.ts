@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
+import { readToSummary } from "./read-to-summary.ts";
 import { useSite } from "./site-visits.ts";
 import { previewOwnUnits } from "./start-preview.ts";
 
@@ -57,7 +58,7 @@ describe.skipIf(whyNoChromium !== undefined)("the first four lessons", () => {
         for (const id of ids) await solve(page, id);
         await follow(page, '[rel="next"]');
       }
-      await page.locator("#summary").scrollIntoViewIfNeeded();
+      await readToSummary(page);
       await page.locator("#lesson .step-end[data-done]").waitFor();
       await follow(page, '[href^="/on-call/"]');
       await winDrill(page);

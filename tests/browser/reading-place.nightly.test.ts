@@ -80,6 +80,19 @@ describe.skipIf(whyNoChromium !== undefined)("the reader's place", () => {
     });
   });
 
+  it("stays, and the lesson isn't finished, after a look at its end", async () => {
+    await visit(long, async (page) => {
+      await scrollTo(page, "split-brain", pauseMs);
+      await scrollTo(page, "summary", pauseMs);
+      expect(await readContinue(page)).toEqual(continuesAt(`${long}#split-brain`));
+      await scrollTo(page, "split-brain", stayMs);
+      expect(await readContinue(page)).toEqual(continuesAt(`${long}#split-brain`));
+      expect(await page.locator("#lesson .step-end").getAttribute("data-done")).toBeNull();
+      await scrollTo(page, "summary", stayMs);
+      await page.locator("#lesson .step-end[data-done]").waitFor();
+    });
+  });
+
   it("doesn't move to a search result until the reader reads on", async () => {
     await visit(first, async (page) => {
       await scrollTo(page, "a-standby", pauseMs);

@@ -55,7 +55,7 @@ it.skipIf(whyNoChromium !== undefined)("keeps XSS payloads in an edition inert",
   }
   const { book, navigation, groups } = prepareContent(await readSiteBook(dir));
   const showsOwnText =
-    /^(?:index|summary|changes|due|edition|course|course\/\*|short-book|answers|pages(?:\/.*)?)$|onerror/;
+    /^(?:index|summary|changes|due|edition|course|course\/\*|short-book|tracks\/start|answers|pages(?:\/.*)?)$|onerror/;
   const own = groups.filter(({ ids: [id = ""] }) => showsOwnText.test(id) || book.edition?.citations?.has(id) === true);
   const pages = (await Promise.all(own.map(async ({ render }) => render()))).flat();
   expect(pages.map(({ id }) => id)).toEqual(
@@ -64,6 +64,7 @@ it.skipIf(whyNoChromium !== undefined)("keeps XSS payloads in an edition inert",
       "answers/title-img-src-x-onerror-window-ran-1",
       "course/ours",
       "short-book",
+      "tracks/start",
       "due",
       "pages",
       "pages/payloads/199",

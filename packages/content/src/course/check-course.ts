@@ -115,7 +115,7 @@ function assertUnitOrder(units: readonly PlannedUnit[]): void {
 export function assertKnown(steps: readonly Pick<PlannedStep, "kind" | "id" | "location">[], catalog: Catalog): void {
   for (const { kind, id, location } of steps) {
     if (catalog.has(toStepKey(kind, id))) continue;
-    const ids = [...catalog.values()].filter((entry) => entry.kind === kind).map((entry) => entry.id);
+    const ids = [...catalog].flatMap(([key, entry]) => (entry.kind === kind ? key.slice(kind.length + 1) : []));
     throw new ContentError(location, `Unknown ${kind} "${id}".`, suggestNames(id, ids));
   }
 }
@@ -150,9 +150,11 @@ export function assertPrerequisites(steps: readonly PlannedStep[]): void {
   }
 }
 
-export function assertTracks({ start, manager = [], executive = [] }: Partial<Tracks>, catalog: Catalog): void {
-  assertKnown(start?.steps ?? [], catalog);
-  assertUnique(start?.steps ?? []);
+export function assertTracks({ named, manager = [], executive = [] }: Partial<Tracks>, catalog: Catalog): void {
+  for (const { steps } of named?.values() ?? []) {
+    assertKnown(steps, catalog);
+    assertUnique(steps);
+  }
   const ranked = [...manager, ...executive].map(({ chapter, location }) => ({
     kind: "chapter" as const,
     id: chapter,

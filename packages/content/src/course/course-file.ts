@@ -11,8 +11,10 @@ import type { ShortBookPlan } from "./short-book-plan.ts";
 
 export const stepKinds = ["chapter", "lab", "exercise", "drill"] as const;
 
-/** A page is one of an edition's ordinary pages, and can only be in its start track. */
-export type StepKind = (typeof stepKinds)[number] | "page";
+/** The kinds that can only be in a track. A page is one of an edition's ordinary pages. */
+const trackOnlyKinds = ["page", "rehearsal"] as const;
+
+export type StepKind = (typeof stepKinds)[number] | (typeof trackOnlyKinds)[number];
 
 const stepSchema = v.strictObject({
   chapter: v.optional(textSchema),
@@ -29,12 +31,30 @@ const stepSchema = v.strictObject({
 
 const stepsSchema = v.array(stepSchema, "expected a list of steps");
 const handbookStepSchema = v.strictObject({ ...stepSchema.entries, under: v.optional(textSchema) });
-const startStepSchema = v.strictObject({ ...stepSchema.entries, page: v.optional(textSchema) });
-const startSchema = v.strictObject({ title: textSchema, steps: v.array(startStepSchema, "expected a list of steps") });
+const trackStepSchema = v.strictObject({
+  ...stepSchema.entries,
+  page: v.optional(textSchema),
+  rehearsal: v.optional(textSchema),
+});
+
+const leadProblem = "expected an email address, such as lead@example.org";
+const leadSchema = v.pipe(v.string(leadProblem), v.regex(/^[^\s\p{C}@,;:<>"]+@[^\s\p{C}@,;:<>"]+$/u, leadProblem));
+
+const trackSchema = v.strictObject({
+  title: textSchema,
+  lead: v.optional(v.lazy((input) => (Array.isArray(input) ? v.array(leadSchema) : leadSchema))),
+  steps: v.array(trackStepSchema, "expected a list of steps"),
+});
 
 const rankingSchema = v.array(
   v.strictObject({ chapter: textSchema, ask: textSchema, do: v.optional(textSchema) }),
   "expected a list of chapters",
+);
+
+/** Every other key is a track's ID. */
+const tracksSchema = v.objectWithRest(
+  { manager: v.optional(rankingSchema), executive: v.optional(rankingSchema) },
+  trackSchema,
 );
 
 const courseSchema = v.strictObject({
@@ -51,14 +71,7 @@ const courseSchema = v.strictObject({
   appendix: v.optional(v.array(v.strictObject({ chapter: textSchema }), "expected a list of chapters"), []),
   shortBook: v.optional(shortBookSchema, {}),
   meeting: v.optional(meetingSchema, []),
-  tracks: v.optional(
-    v.strictObject({
-      start: v.optional(startSchema, { title: "Start here", steps: [] }),
-      manager: v.optional(rankingSchema, []),
-      executive: v.optional(rankingSchema, []),
-    }),
-    {},
-  ),
+  tracks: v.optional(tracksSchema),
 });
 
 /** The `course` key of `edition.yaml`. */
@@ -78,13 +91,7 @@ export const courseChangesSchema = v.strictObject({
   ),
   remove: v.optional(stepsSchema),
   meeting: v.optional(meetingSwapsSchema),
-  tracks: v.optional(
-    v.strictObject({
-      start: v.optional(startSchema),
-      manager: v.optional(rankingSchema),
-      executive: v.optional(rankingSchema),
-    }),
-  ),
+  tracks: v.optional(tracksSchema),
 });
 
 /** Returns the location of a key, for error messages. */
@@ -133,9 +140,17 @@ export interface PlannedUnit {
 /** A chapter in the managers' or executives' top five. */
 export type RankedChapter = v.InferOutput<typeof rankingSchema>[number] & { readonly location: SourceLocation };
 
+/** A checklist of steps, which can also be in units and in other tracks. */
+export interface PlannedTrack {
+  readonly title: string;
+  /** The email addresses of the people that learners can share their progress with. */
+  readonly leads: readonly string[];
+  readonly steps: readonly PlannedStep[];
+}
+
 export interface Tracks {
-  /** An edition's sample of the course for new readers. The handbook's has no steps. */
-  readonly start: { readonly title: string; readonly steps: readonly PlannedStep[] };
+  /** By ID. "start" comes before the course. The handbook has none. */
+  readonly named: ReadonlyMap<string, PlannedTrack>;
   readonly manager: readonly RankedChapter[];
   readonly executive: readonly RankedChapter[];
 }
@@ -160,18 +175,18 @@ export const toStepKey = (kind: StepKind, id: string): string => `${kind}:${id}`
 
 /** @throws ContentError if an entry doesn't name exactly one step */
 export function planSteps(
-  entries: readonly (v.InferOutput<typeof startStepSchema> & Pick<PlannedStep, "under">)[],
+  entries: readonly (v.InferOutput<typeof trackStepSchema> & Pick<PlannedStep, "under">)[],
   locate: Locate,
   ...keys: KeyPath
 ): readonly PlannedStep[] {
   return entries.map((entry, index) => {
     const location = locate(...keys, index);
-    const [kind, second] = [...stepKinds, "page" as const].filter((name) => entry[name] !== undefined);
+    const [kind, second] = [...stepKinds, ...trackOnlyKinds].filter((name) => entry[name] !== undefined);
     if (kind === undefined || second !== undefined) {
       throw new ContentError(
         location,
         "A step must name exactly one chapter, lab, exercise, or drill.",
-        "Example: lab: raft",
+        "Example: lab: raft. A track's step can also be a page or a rehearsal.",
       );
     }
     const id = entry[kind]!;
@@ -191,13 +206,25 @@ export function planSteps(
   });
 }
 
-/** Returns the tracks that a file defines, with their locations. */
-export function planTracks(tracks: CourseChanges["tracks"] = {}, locate: Locate): Partial<Tracks> {
-  const { start, manager, executive } = tracks;
+/**
+ * Returns the tracks that a file defines, with their locations.
+ *
+ * @throws ContentError if a track's ID can't be part of a URL
+ */
+export function planTracks(tracks: CourseChanges["tracks"], locate: Locate): Partial<Tracks> & Pick<Tracks, "named"> {
+  const { manager, executive, ...named } = tracks ?? {};
   const rank = (name: string, rows: v.InferOutput<typeof rankingSchema>): readonly RankedChapter[] =>
     rows.map((row, index) => ({ ...row, location: locate("tracks", name, index) }));
+  const plan = (id: string, { title, lead = [], steps }: v.InferOutput<typeof trackSchema>): PlannedTrack => {
+    if (!v.is(keySchema, id)) {
+      const hint = "Use lowercase words with hyphens, as in on-call.";
+      throw new ContentError(locate("tracks", id), `${JSON.stringify(id)} can't be a track's ID.`, hint);
+    }
+    return { title, leads: [lead].flat(), steps: planSteps(steps, locate, "tracks", id, "steps") };
+  };
+  const entries = Object.entries<v.InferOutput<typeof trackSchema>>(named);
   return {
-    ...(start && { start: { ...start, steps: planSteps(start.steps, locate, "tracks", "start", "steps") } }),
+    named: new Map(entries.map(([id, track]) => [id, plan(id, track)])),
     ...(manager && { manager: rank("manager", manager) }),
     ...(executive && { executive: rank("executive", executive) }),
   };
@@ -251,7 +278,6 @@ export function parseCourse(text: string, path: string): CoursePlan {
     },
     appendix: planSteps(appendix, locate, "appendix"),
     meeting: meeting.map((question, index) => ({ ...question, location: locate("meeting", index) })),
-    // The schema supplies all three.
-    tracks: planTracks(tracks, locate) as Tracks,
+    tracks: { manager: [], executive: [], ...planTracks(tracks, locate) },
   };
 }

@@ -202,6 +202,11 @@ describe("an edition's course", () => {
     [{ units: [{ id: "two", steps: [{ lab: "raft" }] }], remove: [{ lab: "raft" }] }, "is already listed"],
     [{ units: [{ id: "one", steps: [{ lab: "raft", needs: ["b/third"] }] }] }, "comes before its prerequisite"],
     [{ meeting: [{ replace: "gone", brief: "a/first", check: "a/first" }] }, 'The meeting has no question "gone".'],
+    [{ tracks: { "On call": { title: "T", steps: [] } } }, "\"On call\" can't be a track's ID."],
+    [{ tracks: { a: { title: "T", lead: "Ada", steps: [] } } }, "expected an email address"],
+    [{ tracks: { a: { title: "T", lead: ["a@example.org, b@example.org"], steps: [] } } }, "expected an email address"],
+    [{ tracks: { a: { title: "T", steps: [{ rehearsal: "gone" }] } } }, 'Unknown rehearsal "gone".'],
+    [{ tracks: { a: { title: "T", steps: [{ lab: "raft" }, { lab: "raft" }] } } }, "is already listed"],
     [{ tracks: { manager: [{ chapter: "a/gone", ask: "Why?" }] } }, 'Unknown chapter "a/gone".'],
   ])("rejects %j", (change, message) => {
     const { message: actual } = catchContentError(() => arrange({ why: "A reason.", ...change }));

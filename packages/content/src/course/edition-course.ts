@@ -75,18 +75,22 @@ export function buildEditionCourse(
     }
   }
   for (const [key, { kind, id, chapter }] of catalog) {
-    if (kind === "chapter" || kind === "page" || handbookKeys.has(key)) continue;
+    if (kind === "chapter" || kind === "page" || kind === "rehearsal" || handbookKeys.has(key)) continue;
     const owner = units.find(({ steps }) => steps.some((step) => isChapter(step, chapter))) ?? units.at(-1);
     units = units.map((unit) => (unit === owner ? { ...unit, steps: [...unit.steps, createStep(kind, id)] } : unit));
   }
-  const tracks = { ...plan.tracks };
+  const tracks = { ...plan.tracks, named: new Map(plan.tracks.named) };
   let { meeting = [] } = plan;
   for (const change of changes) {
     units = applyChanges(units, change, { catalog, fullCatalog }, report);
-    const replaced = planTracks(change.tracks, change.locate);
-    assertUnique(replaced.start?.steps ?? []);
-    runCheck(() => assertTracks(replaced, fullCatalog), report);
-    Object.assign(tracks, replaced);
+    const { named, ...rankings } = planTracks(change.tracks, change.locate);
+    for (const [id, track] of named) {
+      assertUnique(track.steps);
+      for (const step of track.steps) runCheck(() => assertKnown([step], fullCatalog), report);
+      tracks.named.set(id, track);
+    }
+    runCheck(() => assertTracks(rankings, fullCatalog), report);
+    Object.assign(tracks, rankings);
     for (const [index, swap] of (change.meeting ?? []).entries()) {
       meeting = swapQuestion(meeting, swap, change.locate("meeting", index), report);
     }

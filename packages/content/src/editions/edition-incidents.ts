@@ -6,7 +6,7 @@ import { isUnpublished } from "../pages/unpublished.ts";
 import { readChain } from "./edition-chain.ts";
 import type { EditionDir } from "./edition-dir.ts";
 
-export { findPageFile, toPageFile } from "../pages/page-ids.ts";
+export { findPageFile, formatIncidentName } from "../pages/page-ids.ts";
 
 /** A page with a `fault` block. It may not be playable. */
 export interface IncidentPage {

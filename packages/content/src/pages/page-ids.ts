@@ -24,6 +24,13 @@ export function toPageFile(name: string): string {
   return /\.(?:md|markdown)$/i.test(path) ? path : `${path}.md`;
 }
 
+/** Returns the name that plays a page: its path under `pages/`, unless that would mean a flag or a stock incident. */
+export function formatIncidentName(file: string, stockNames: readonly string[]): string {
+  const name = file.replace(/^pages\//u, "").replace(/\.md$/u, "");
+  const isTaken = name.startsWith("-") || stockNames.includes(name);
+  return isTaken || toPageFile(name) !== file ? `pages/${name}` : name;
+}
+
 /** Finds the file that a name means. The extension is optional, but the case has to match, as it does in CI. */
 export function findPageFile(name: string, files: readonly string[]): string | undefined {
   const wanted = posix.normalize(toPageFile(name.replaceAll("\\", "/"))).normalize();

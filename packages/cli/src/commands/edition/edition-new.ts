@@ -79,6 +79,22 @@ base: fieldbook
 company: ${JSON.stringify(title)}
 # logo: logo.svg
 
+# A track is a checklist that you can send to someone. This one is at /tracks/on-call/.
+# To set it up, see: npx --no-install fieldbook docs guides/tracks
+course:
+  why: New engineers practice before they join the on-call rotation.
+  tracks:
+    on-call:
+      title: Before you take the pager
+      # lead: you@example.org # Learners can choose to share their progress with this person.
+      steps:
+        - chapter: operate/on-call-incidents
+        - drill: you-lead
+        - rehearsal: redis-full
+        # Your own pages and incidents, by their paths in pages/:
+        # - page: postmortems/example
+        # - rehearsal: postmortems/playable
+
 # Your own names for the rings (maturity levels).
 # rings:
 #   ready for production: paved road

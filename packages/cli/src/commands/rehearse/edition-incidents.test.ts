@@ -102,5 +102,7 @@ it("keeps passes apart, and keeps the ones that were saved before", async () => 
   expect((await theirs.list()).editionIncidents.map(({ passed }) => passed)).toEqual([0, 0, 0]);
   const passes = JSON.parse(readFileSync(file, "utf8")) as object;
   expect(passes).toMatchObject(saved);
-  expect(Object.keys(passes)).toHaveLength(4);
+  expect(Object.keys(passes).filter((key) => key !== "passedOn")).toHaveLength(4);
+  const { out } = await runFieldbookWith(ours.environment, "rehearse", "--link", "https://example.org/tracks/a/");
+  expect(out.match(/(?<=[:&])[^:&]+(?=%3A)/gu)).toEqual(["pages%2Fcheckout", "locked", "redis-full"]);
 });

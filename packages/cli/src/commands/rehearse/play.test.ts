@@ -16,12 +16,13 @@ interface ReportOptions {
   readonly isRevealed?: boolean;
   readonly isJson?: boolean;
   readonly debriefFile?: string;
+  readonly trackUrl?: string;
   readonly changes?: readonly string[];
 }
 
 async function report(
   verdict: Verdict,
-  { isRevealed = true, isJson = false, debriefFile, changes = [] }: ReportOptions,
+  { isRevealed = true, isJson = false, debriefFile, trackUrl, changes = [] }: ReportOptions,
 ) {
   const printed = { out: "", err: "" };
   const terminal = {
@@ -35,7 +36,7 @@ async function report(
   const code = await reportGrade(
     incident,
     result,
-    { debriefFile },
+    { debriefFile, trackUrl },
     { terminal, isJson, progress: new Progress(environment) },
   );
   return { code, ...printed, passes: new Progress(environment).countPassed(incident) };
@@ -47,6 +48,14 @@ it.each([
   ["unknown", 2, 0],
 ] as const)("only remembers a pass (%s)", async (verdict, code, passes) => {
   expect(await report(verdict, {})).toMatchObject({ code, passes });
+});
+
+it.each(["passed", "failed", "unknown"] as const)("only prints a link for a pass (%s)", async (verdict) => {
+  const trackUrl = "https://example.org/tracks/a/";
+  const [link] =
+    /^https:.*#passed:blocked-table%3A[\w-]+=\d{4}-\d\d-\d\d$/mu.exec((await report(verdict, { trackUrl })).out) ?? [];
+  const json = JSON.parse((await report(verdict, { trackUrl, isJson: true })).out) as { link?: string };
+  expect([link !== undefined, json.link !== undefined]).toEqual([verdict === "passed", verdict === "passed"]);
 });
 
 it.each([true, false])("only prints the cause if it's revealed (%s)", async (isRevealed) => {

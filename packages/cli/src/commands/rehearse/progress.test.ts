@@ -17,7 +17,11 @@ it("keeps unknown entries, and a pass from another terminal", () => {
   open("kept").recordPass(incident, first);
   progress.recordPass(incident, second);
   progress.recordPass(incident, second);
-  expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({ ...saved, [incident.name]: ["retired", first, second] });
+  expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({
+    ...saved,
+    [incident.name]: ["retired", first, second],
+    passedOn: { [incident.name]: { [first]: expect.any(String), [second]: expect.any(String) } },
+  });
   expect(open("kept").countPassed(incident)).toBe(2);
 });
 

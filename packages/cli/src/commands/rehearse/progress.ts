@@ -1,3 +1,4 @@
+import { isPassDay, undatedPass } from "@fieldbook/content/progress";
 import type { AnyIncident } from "@fieldbook/rehearse";
 import { randomInt } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -7,6 +8,15 @@ import { hashText, writePrivateFile } from "../docs/private-files.ts";
 
 /** The names of the variations passed, by incident. Another version may have written other entries, which are kept. */
 type Passes = Readonly<Record<string, unknown>>;
+
+/** The entry that has the day of each variation's latest pass, by incident. No incident has this name. */
+const daysKey = "passedOn";
+
+const toRecord = (value: unknown): Passes => (typeof value === "object" ? { ...value } : {});
+
+/** Formats a date by this machine's time zone, as in "2027-01-05". */
+const formatDay = (date: Date): string =>
+  new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 function locateFile({ XDG_STATE_HOME: stateHome = "", HOME: home = "" }: Environment): string | undefined {
   const dir = [stateHome, join(home, ".local", "state")].find((path) => isAbsolute(path));
@@ -69,6 +79,14 @@ export class Progress {
     return incident.complications.length - this.#listRemaining(incident).length;
   }
 
+  /** Returns the day of each passed variation's latest pass, by its name. */
+  listDays(incident: AnyIncident): ReadonlyMap<string, string> {
+    const days = toRecord(toRecord(this.#passes?.[daysKey])[findKey(incident) ?? ""]);
+    const passed = listPassed(this.#passes, incident);
+    const names = incident.complications.map(({ name }) => name).filter((name) => passed.includes(name));
+    return new Map(names.map((name) => [name, isPassDay(days[name]) ? days[name] : undatedPass]));
+  }
+
   /** Picks a variation that hasn't been passed, or any of them if they all have. */
   chooseSeed(incident: AnyIncident): number {
     const remaining = this.#listRemaining(incident);
@@ -84,8 +102,10 @@ export class Progress {
     if (key === undefined) return undefined;
     // A rehearsal in another terminal may have ended since this one began.
     const saved = this.#read();
+    const days = toRecord(saved?.passes[daysKey]);
     this.#passes = {
       ...saved?.passes,
+      [daysKey]: { ...days, [key]: { ...toRecord(days[key]), [variation]: formatDay(new Date()) } },
       [key]: [...new Set([...listPassed(saved?.passes, incident), variation])],
     };
     const warning = "Warning: your progress wasn't saved.";

@@ -1,5 +1,5 @@
 // Reads an incident's file. `rehearse` and `edition check` both use this, so they reject the same files.
-import { toPageFile } from "@fieldbook/content/edition-incidents";
+import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { loadIncidentFile } from "@fieldbook/content/incident-file";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { createFileIncident, findSyntaxErrors, incidents } from "@fieldbook/rehearse";
@@ -9,12 +9,12 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { hashText } from "../docs/private-files.ts";
 import { readMarkdownFile } from "./markdown-file.ts";
 
-/** Returns the name that plays a page: its path under `pages/`, unless that would mean a flag or another incident. */
-export function toIncidentName(file: string): string {
-  const name = file.replace(/^pages\//u, "").replace(/\.md$/u, "");
-  const isTaken = name.startsWith("-") || incidents.some((incident) => incident.name === name);
-  return isTaken || toPageFile(name) !== file ? `pages/${name}` : name;
-}
+/** Returns the name that plays a page. */
+export const toIncidentName = (file: string): string =>
+  formatIncidentName(
+    file,
+    incidents.map(({ name }) => name),
+  );
 
 /** Finds the edition from the file's real path, so that every way to name a page gives the same key. */
 function identifyPage(diskPath: string): IncidentFile["page"] {

@@ -23,6 +23,18 @@ it("lists them from easiest to hardest in 80 columns, with progress and what to 
   expect(out.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
+it("prints a lost link again, with or without days", async () => {
+  const reprint = () => runFieldbook("rehearse", "--link", "https://example.org/tracks/a/?x#passed:old");
+  writeTempFile("fieldbook/rehearsals.json", "{}");
+  expect(await reprint()).toMatchObject({ code: 2, err: expect.stringContaining("No passes are saved") });
+  const passedOn = { "redis-full": { "no-ttl": "2027-01-05" }, failover: { unlisted: "2027-01-05" } };
+  const saved = { "blocked-table": ["prepared", "retired"], "redis-full": ["no-ttl"], passedOn };
+  writeTempFile("fieldbook/rehearsals.json", JSON.stringify(saved));
+  expect((await reprint()).out.split("\n")[1]).toBe(
+    "https://example.org/tracks/a/#passed:blocked-table%3Aprepared=undated&redis-full%3Ano-ttl=2027-01-05",
+  );
+});
+
 it.each(["linux", "darwin", "win32"] as const)("says what a rehearsal needs on %s", (platform) => {
   const text = formatSetup({ platform, missing: ["curl"], obstacle: "A rehearsal needs Linux." }).join("\n");
   expect(text.includes("apt-get install --no-install-recommends curl")).toBe(platform === "linux");
@@ -45,6 +57,9 @@ it.each([
     ["failover", "--runbook", writeTempFile("notepad.md", utf16)],
     "notepad.md:3: This block is untested, because a rehearsal can't run sql",
   ],
+  [["failover", "--link", "https://example.org/", "--runbook"], "cannot be used with"],
+  [["failover", "--link", "example.org/tracks/a/"], "--link needs the URL of a track's page"],
+  [["forgotten-job", "--link", "https://example.org/"], "--link only works with a stock incident"],
   [["--traffic"], "Name the incident first"],
   [["redis-full", "--runbook", "--traffic"], "--traffic is only for the PostgreSQL incidents"],
   [["--debrief", `${dir}/new.html`], "Name the incident first"],

@@ -19,6 +19,8 @@ const under =
   ({ id }) =>
     id.startsWith(`${dir}/`);
 
+const isTrack = has('<div class="track-page ');
+
 const isChangedAnswer: Condition = (page) => under("answers")(page) && has('class="edition-note"')(page);
 
 /**
@@ -41,7 +43,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "claim/client.ts": [isChapter, has("<fieldbook-claim")],
   "reading/stay-in-place.ts": [isChapter],
   "alerts/rules-form.ts": [has("<rules-form")],
-  "reading/copy-code.ts": [isChapter, is("alerts"), under("practice")],
+  "reading/copy-code.ts": [isChapter, is("alerts"), under("practice"), isTrack],
   "threads/client.ts": [isChapter, is("index")],
   "lens/checks.ts": [isChapter],
   "scene/client.ts": [has("<fieldbook-scene")],
@@ -60,6 +62,8 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "threads/due-client.ts": [is("due")],
   "diagram/client.ts": [has(" data-diagram=")],
   "course/client.ts": [has('<section class="resume"')],
+  "tracks/client.ts": [isTrack],
+  "front/client.ts": [has('<a class="company-start"')],
   "course/review-client.ts": [has('class="review-score')],
   "exercise/client.ts": [has("<fieldbook-exercise")],
   "reading/filter-table.ts": [({ lookup }) => lookup === true],
@@ -78,6 +82,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
 const pageStyles: Readonly<Record<string, readonly Condition[]>> = {
   "answers/answers.css": [is("answers"), under("answers")],
   "course/short-book.css": [is("short-book"), is("course")],
+  "tracks/track.css": [isTrack],
   "pages/pages.css": [is("pages"), isChangedAnswer, ({ chapter }) => chapter?.isEditionPage === true],
   "pages/company-home.css": [has('<div class="company-home')],
   "pages/neighbors.css": [({ neighbors }) => neighbors !== undefined],

@@ -4,7 +4,6 @@ import {
   checkCourse,
   ContentError,
   buildEditionCourse,
-  findPageId,
   parseCourse,
   toStepKey,
   getChapterSubject,
@@ -20,6 +19,8 @@ import { readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { listDrills } from "./drill-files.ts";
 import { probeLab } from "./probe-lab.ts";
+import { findStartTrack, listPageSteps, listRehearsalSteps, resolveTracks } from "./tracks.ts";
+import type { Track, TrackRehearsal } from "./tracks.ts";
 
 export interface Step {
   readonly kind: StepKind;
@@ -47,6 +48,7 @@ export interface Step {
   readonly isNew?: boolean | undefined;
   readonly short?: string | undefined;
   readonly blurb?: string | undefined;
+  readonly rehearsal?: TrackRehearsal;
 }
 
 /** A group of steps that an edition can move or extend. */
@@ -93,7 +95,9 @@ export interface Course {
   readonly steps: readonly Step[];
   /** The handbook's chapters that are in no unit. */
   readonly appendix: readonly Step[];
-  readonly start: { readonly title: string; readonly steps: readonly Step[] };
+  readonly tracks: readonly Track[];
+  /** The track that comes before the course. It has no steps unless an edition defines it. */
+  readonly start: Pick<Track, "title" | "steps">;
   /** The handbook's parts and bridges. `outlineShortBook` picks the ones that fit this edition. */
   readonly shortBook?: ShortBookPlan | undefined;
   /** The questions on the leaders' page. */
@@ -164,23 +168,6 @@ function buildCatalog(chapters: ReadonlyMap<string, Chapter>, editionDirs: reado
     )
     .map((entry) => ({ ...entry, key: toStepKey(entry.kind, entry.id) }));
   return new Map(steps.map((step) => [step.key, step]));
-}
-
-/** Returns a step for each ordinary page, by key. A track can use a page's former name. */
-function listPageSteps({ pages, records = new Map(), courseChanges }: EditionBook): ReadonlyMap<string, Step> {
-  const names = courseChanges.flatMap(({ tracks }) => tracks?.start?.steps.flatMap(({ page }) => page ?? []) ?? []);
-  const namesById = Map.groupBy(names, (name) => findPageId(name, records));
-  return new Map(
-    pages.flatMap((page) =>
-      (namesById.get(page.id) ?? [page.id]).map((name) => {
-        const { id, title, subtitle } = page;
-        const key = toStepKey("page", name);
-        // Rounded, so that most edits to the page don't change the other steps' pages.
-        const minutes = 5 * Math.ceil(estimateReadingMinutes(page) / 5);
-        return [key, { kind: "page", id, key, title, url: chapterUrl(id), minutes, blurb: subtitle }] as const;
-      }),
-    ),
-  );
 }
 
 /** Reports an edition's drills whose chapter is removed, hidden, or a draft. */
@@ -265,7 +252,8 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
   const chapters = new Map(parts.flatMap((part) => part.chapters).map((chapter) => [chapter.id, chapter]));
   const editionDirs = edition?.edition.chain ?? [];
   const catalog = buildCatalog(chapters, editionDirs);
-  for (const [key, step] of edition === undefined ? [] : listPageSteps(edition)) catalog.set(key, step);
+  const trackOnly = edition && [...listPageSteps(edition, estimateReadingMinutes), ...listRehearsalSteps(edition)];
+  for (const [key, step] of trackOnly ?? []) catalog.set(key, step);
   const warnings = editionDirs.flatMap((dir) => checkDrillChapters(dir, chapters));
   const report = (problem: ContentError): void => void warnings.push(problem);
   const changes = edition?.courseChanges ?? [];
@@ -276,7 +264,8 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
   const plan = edition === undefined ? base : buildEditionCourse(base, { catalog, parts, changes, report });
   const units = buildUnits(plan, catalog);
   const steps = units.flatMap((unit) => unit.steps);
-  const { start, manager, executive } = plan.tracks;
+  const { named, manager, executive } = plan.tracks;
+  const tracks = resolveTracks(named, catalog, steps);
   const toRankedChapters = (rows: typeof manager): readonly RankedChapter[] =>
     rows.flatMap((row) => {
       const chapter = chapters.get(row.chapter);
@@ -288,12 +277,8 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
     appendix: plan.appendix.flatMap(({ key }) =>
       steps.some((step) => step.key === key) ? [] : (catalog.get(key) ?? []),
     ),
-    start: {
-      title: start.title,
-      steps: start.steps.flatMap(
-        ({ key, kind }) => (kind === "page" ? catalog.get(key) : steps.find((step) => step.key === key)) ?? [],
-      ),
-    },
+    tracks,
+    start: findStartTrack(tracks, steps),
     shortBook: plan.shortBook,
     meeting: plan.meeting ?? [],
     manager: toRankedChapters(manager),

@@ -31,7 +31,7 @@ export function getRehearsals(chapter: Chapter): readonly Rehearsal[] {
   return rehearsals;
 }
 
-export const getRehearsalCommand = ({ name }: Rehearsal): string => `fieldbook rehearse ${name}`;
+export const getRehearsalCommand = ({ name }: Pick<Rehearsal, "name">): string => `fieldbook rehearse ${name}`;
 
 /** Lists the rehearsals that a chapter offers. */
 export const listRehearsalOffers = (chapter: Chapter, book: Book): readonly RehearsalOffer[] =>

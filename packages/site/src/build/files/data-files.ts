@@ -11,6 +11,7 @@ import {
 import type { DueItem } from "@fieldbook/content";
 import { publishSources } from "@fieldbook/content/edits";
 import { createHash } from "node:crypto";
+import { publishedTracksFile } from "@fieldbook/content/progress";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { repositoryRoot } from "../data/manuals.ts";
@@ -24,6 +25,7 @@ import { readSiteLanguage } from "../data/site-language.ts";
 import { languages } from "../../shared/i18n/ui-text.ts";
 import { createTitleLookup } from "../pages/changes-page.ts";
 import { listEditLinks, listOutdatedAnswers } from "./editing-data.ts";
+import { listPublishedTracks } from "../pages/track-pages.ts";
 
 /** Records the build's settings, so the server can reject settings that don't match. */
 const formatBuildSettings = (environment: Readonly<Record<string, string | undefined>>): string => {
@@ -139,5 +141,6 @@ export function collectManualFiles(manuals: readonly Manual[]): Readonly<Record<
 export const buildServerFiles = (book: SiteBook): Readonly<Record<string, string>> => ({
   "published/text.json": JSON.stringify(buildPublishedText(book)),
   "published/readiness.json": JSON.stringify(buildReadinessData(book)),
+  [publishedTracksFile]: JSON.stringify(listPublishedTracks(book.course)),
   ".built-with": formatBuildSettings(process.env),
 });

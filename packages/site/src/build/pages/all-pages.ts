@@ -37,6 +37,7 @@ import { buildRehearsalPages } from "./rehearsal-pages.ts";
 import { buildReviewPages } from "./review-page.ts";
 import { buildCoursePage, buildShortBookPage } from "./short-book-page.ts";
 import { buildFollowUpPages, buildSummaryPage } from "./summary-pages.ts";
+import { listTrackPageGroups } from "./track-pages.ts";
 import { buildUnitPages } from "./unit-pages.ts";
 import { buildVersionPages } from "./version-pages.ts";
 import { buildCompanyHomePage } from "./company-home-page.ts";
@@ -73,6 +74,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["playground"], render: () => reuseRendered(["playground"], buildPlaygroundPage) },
   { ids: ["short-book"], render: () => buildShortBookPage(book) },
   { ids: ["short-book/*"], render: () => [buildTakeawaysPage(book), buildRefresherPage(book)] },
+  ...listTrackPageGroups(book.course),
   { ids: ["course"], render: () => buildCoursePage(book) },
   { ids: ["course/*"], render: () => buildUnitPages(book) },
   { ids: ["practice"], render: () => buildPracticePage(book) },

@@ -1,12 +1,14 @@
 /** The front page of an edition that sets `company`. Everything on it is derived from the edition's pages. */
 import { chapterUrl, renderExcerpt } from "@fieldbook/content";
 import type { Chapter, PageEntry } from "@fieldbook/content";
+import { getTrackUrl } from "@fieldbook/content/progress";
 import { companyText } from "../../shared/i18n/company-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { countChapters } from "../data/course.ts";
 import { findNewPageUrl } from "../data/edit-links.ts";
 import { getBookTitle, listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { startTrackId } from "../data/tracks.ts";
 import { escapeHtml } from "../html.ts";
 import { findChangeTime, sortNewestFirst } from "../sections/citing-pages.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
@@ -59,7 +61,18 @@ function renderFirstWeek({ course }: SiteBook): string {
   const items = steps.map((step) =>
     renderItem(step.url, step.title, [formatStepLabel(step), `${step.minutes} min`], ` ${renderStepAttributes(step)}`),
   );
-  return `<section><h2>${escapeHtml(title)}</h2><ol>${items.join("")}</ol><a class="company-start" href="${steps[0].url}">${companyText.start}</a></section>`;
+  const heading =
+    course.start.steps.length > 0
+      ? `<a href="${getTrackUrl(startTrackId)}">${escapeHtml(title)}</a>`
+      : escapeHtml(title);
+  return `<section><h2>${heading}</h2><ol>${items.join("")}</ol><a class="company-start" href="${steps[0].url}">${companyText.start}</a></section>`;
+}
+
+function renderOtherTracks({ course }: SiteBook): string {
+  const items = course.tracks
+    .filter(({ id }) => id !== startTrackId)
+    .map(({ id, title, steps }) => renderItem(getTrackUrl(id), title, [companyText.steps(steps.length)]));
+  return items.length === 0 ? "" : `<section><h2>${companyText.tracks}</h2><ul>${items.join("")}</ul></section>`;
 }
 
 function renderChanges(book: SiteBook): string {
@@ -119,7 +132,7 @@ export function buildCompanyHomePage(book: SiteBook): Page {
     description: readme?.summary ?? title,
     html: `<div class="company-home not-content"><div class="company-top"><div class="company-intro"><h1 id="_top">${escapeHtml(readme?.title ?? title)}</h1>
 ${readme === undefined ? "" : renderIntro(readme, book)}</div>${renderDecisions(book)}</div>
-<div class="company-lists">${renderFirstWeek(book)}${renderChanges(book)}${renderBrowse(book)}</div></div>`,
+<div class="company-lists"><div class="company-tracks">${renderFirstWeek(book)}${renderOtherTracks(book)}</div>${renderChanges(book)}${renderBrowse(book)}</div></div>`,
     headings: [],
     hasToc: false,
     landing: true,

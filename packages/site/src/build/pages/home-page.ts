@@ -1,5 +1,6 @@
 /** The front page: a simulation, the Start button, and the three ways to use the handbook. */
 import { chapterUrl } from "@fieldbook/content";
+import { getTrackUrl } from "@fieldbook/content/progress";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { icon } from "../../features/navigation/icons.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
@@ -102,9 +103,9 @@ function renderEvidenceLink({ parts }: SiteBook): string {
 export function buildHomePage(book: SiteBook): Page {
   const { course, edition } = book;
   const doors = [describeReading(book), describePractice(book), ...(edition === undefined ? [describeEditions()] : [])];
-  const track = course.start.steps.length === 0 ? "" : renderArrowLink("/short-book/#start", course.start.title);
+  const tracks = course.tracks.map(({ id, title }) => renderArrowLink(getTrackUrl(id), title));
   // The doors fill several screens on a phone, so the first screen has its own link for emergencies.
-  const shortcuts = `<p class="front-links">${track} ${renderArrowLink("/answers/", "Runbooks for emergencies")}</p>`;
+  const shortcuts = `<p class="front-links">${tracks.join(" ")} ${renderArrowLink("/answers/", "Runbooks for emergencies")}</p>`;
   return {
     id: "index",
     title: getBookTitle(book),

@@ -1,4 +1,5 @@
 import { chapterUrl, getChapterSubject, stepKinds } from "@fieldbook/content";
+import { getTrackUrl } from "@fieldbook/content/progress";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { refresherUrl, takeawaysUrl } from "../../features/course/resume-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
@@ -14,6 +15,7 @@ import type { ContentsPart } from "../data/contents.ts";
 import { getReviewUrl, listCoreChapterSteps, pace } from "../data/course.ts";
 import type { Course, Step } from "../data/course.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { startTrackId } from "../data/tracks.ts";
 import { escapeHtml } from "../html.ts";
 import { renderOpening } from "../sections/opening.ts";
 import { renderResumePanel } from "../sections/resume-panel.ts";
@@ -25,7 +27,7 @@ function renderRow(step: Step, note = ""): string {
   const label = kind === "chapter" ? "" : `<span class="step-kind">${labels.kinds[kind]}:</span> `;
   return `<div class="step" data-kind="${kind}" ${renderStepAttributes(step)}><a href="${url}"><span class="lesson-number">${number ?? ""}</span> <span>${label}<b>${escapeHtml(title)}</b>${note}${blurb === undefined ? "" : ` <small>${escapeHtml(blurb)}</small>`}</span></a>
 <span class="step-time"><b class="when-next">Up next</b> ${minutes} min</span>
-<label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off" aria-label="${labels.done}: ${escapeHtml(title)}"></label></div>`;
+<label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"${kind === "rehearsal" ? " disabled" : ""} aria-label="${labels.done}: ${escapeHtml(title)}"></label></div>`;
 }
 
 /** Folds a lesson's optional steps into one line, which names the chapters and counts the rest. */
@@ -67,7 +69,7 @@ function renderAppendix(book: SiteBook): string {
 /** Only an edition has a start track. */
 function renderStartTrack({ start: { title, steps } }: Course): string {
   if (steps.length === 0) return "";
-  return `<section class="book-part track"><h2>${escapeHtml(title)}</h2><p>Start here. Next follows these steps, and then the lessons.</p>
+  return `<section class="book-part track"><h2>${escapeHtml(title)}</h2><p>Start here. Next follows <a href="${getTrackUrl(startTrackId)}">this track</a>, and then the lessons.</p>
 <ol>${steps.map((step) => `<li>${renderRow({ ...step, number: undefined })}</li>`).join("\n")}</ol></section>`;
 }
 
@@ -84,7 +86,7 @@ function describeContents(book: SiteBook): string {
 /** The small print below the contents. The IDs in it keep existing links working. */
 const footnotes = `<p class="course-note">To review: <a href="${takeawaysUrl}">the book on one page</a> and <a href="${refresherUrl}">questions from what you’ve read</a>.</p>
 <p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>
-<p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. You get a check mark when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p>
+<p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. You get a check mark when you solve an exercise, finish a drill, read to a chapter’s summary, or follow Next from a chapter or lab.</p>
 <p class="course-note">To make a PDF, run <code>fieldbook publish pdf --core -o short-book.pdf</code>. The <a href="/docs/guides/publish/#other-formats">publishing guide</a> lists what it needs, and the other formats.</p>`;
 
 /** Builds the table of contents, with the reader's progress and the short book's opening. */

@@ -1,7 +1,9 @@
 /** The end of a page in the course: a lesson's questions and bridge, Next, and the optional links below it. */
 import { chapterUrl, getChapterSubject, toStepKey } from "@fieldbook/content";
 import type { Chapter, StepKind } from "@fieldbook/content";
+import { getTrackUrl } from "@fieldbook/content/progress";
 import { takeawaysUrl } from "../../features/course/resume-data.ts";
+import { companyText } from "../../shared/i18n/company-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
 import { getContentsUrl, listChaptersInOrder } from "../data/contents.ts";
@@ -96,6 +98,23 @@ export function renderTrackEnd(course: Course, page: string): string {
   return `<div class="step-end not-content" ${renderEndAttributes(course, step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
 }
 
+const renderDoneCheckbox = ({ title }: Step): string =>
+  `<label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"> ${labels.done}<span class="sr-only">: ${escapeHtml(title)}</span></label>`;
+
+/**
+ * A Done checkbox and the way back, for an ordinary page that's only in other tracks than the start track. Reading
+ * doesn't check it, because the page may describe a task, such as shadowing a shift.
+ */
+export function renderTrackLinks({ tracks, start }: Course, page: string): string {
+  const isThisPage = ({ kind, id }: Step): boolean => kind === "page" && id === page;
+  const step = tracks.flatMap(({ steps }) => steps).find(isThisPage);
+  if (step === undefined || start.steps.some(isThisPage)) return "";
+  const links = tracks
+    .filter(({ steps }) => steps.some(isThisPage))
+    .map(({ id, title }) => `<a href="${getTrackUrl(id)}">${companyText.track}: ${escapeHtml(title)}</a>`);
+  return `<p class="track-links" ${renderStepAttributes(step)}>${links.join(" ")} ${renderDoneCheckbox(step)}</p>`;
+}
+
 const lastPage: Destination = { url: takeawaysUrl, lead: `${labels.next} · ${labels.theEnd}`, title: labels.takeaways };
 
 function renderNext(course: Course, step: Step): string {
@@ -117,7 +136,7 @@ export function renderStepEnd(course: Course, kind: StepKind, id: string): strin
   if (step === undefined) return "";
   const links = `${renderPreviousLink(findStepBefore(course, step))}
 <a href="${getContentsUrl(course, step)}">${labels.contents}</a>
-<label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"> ${labels.done}<span class="sr-only">: ${escapeHtml(step.title)}</span></label>`;
+${renderDoneCheckbox(step)}`;
   return renderEnd(course, step, links);
 }
 

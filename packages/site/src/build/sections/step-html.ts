@@ -6,8 +6,12 @@ import { escapeHtml } from "../html.ts";
 export const sumMinutes = (steps: readonly Step[]): number => steps.reduce((sum, { minutes }) => sum + minutes, 0);
 
 /** "Lesson 3", or else the step's kind, such as "Chapter" or "Lab". */
-export const formatStepLabel = ({ kind, number }: Pick<Step, "kind" | "number">): string =>
-  number === undefined ? labels.kinds[kind] : labels.lessonNumber(number);
+export const formatStepLabel = ({ kind, number, rehearsal }: Pick<Step, "kind" | "number" | "rehearsal">): string =>
+  number !== undefined
+    ? labels.lessonNumber(number)
+    : rehearsal?.isOwn === true
+      ? labels.ownRehearsal
+      : labels.kinds[kind];
 
 /** "Lesson 3 of 20", or else the step's kind. */
 export const formatStepPlace = ({ kind, number }: Step, course: Course): string =>

@@ -91,7 +91,11 @@ function enableActions(picker: HTMLInputElement): void {
   });
   on("reset", () => {
     const where = hasAccount() ? "in your account" : "on this device";
-    if (!confirm(`Reset your progress and guesses ${where}? Your exercise code and decisions won’t be deleted.`))
+    if (
+      !confirm(
+        `Reset your progress, guesses, and rehearsal passes ${where}? Your exercise code and decisions won’t be deleted.`,
+      )
+    )
       return "";
     resetProgress(localStorage);
     return "Progress reset.";

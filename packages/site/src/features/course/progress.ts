@@ -1,4 +1,6 @@
 /** The reader's progress through the course. */
+import { getPassPrefix, readStepResult } from "@fieldbook/content/progress";
+import type { StepKeys, StoredWork } from "@fieldbook/content/progress";
 import { getPlayedKey } from "../drill/drill-data.ts";
 import { getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey } from "../stage/card-link.ts";
@@ -21,13 +23,21 @@ export const recordPrefixes = [
   ["card:", getCardSolvedKey("")],
 ] as const;
 
-export function isDone(step: string): boolean {
-  const mark = loadItem(getMarkKey(step));
-  if (mark !== undefined) return mark === "done";
-  return recordPrefixes.some(
-    ([kind, prefix]) => step.startsWith(kind) && loadItem(prefix + step.slice(kind.length)) !== undefined,
-  );
+const rehearsalKind = "rehearsal:";
+
+/** Returns a rehearsal step's key. It lists the incident's former IDs too, so that passes survive a page's rename. */
+export const toRehearsalKey = (ids: readonly string[]): string => rehearsalKind + ids.join(",");
+
+export function getStepKeys(step: string): StepKeys {
+  if (step.startsWith(rehearsalKind))
+    return { passPrefixes: step.slice(rehearsalKind.length).split(",").map(getPassPrefix) };
+  const match = recordPrefixes.find(([kind]) => step.startsWith(kind));
+  return { mark: getMarkKey(step), record: match && match[1] + step.slice(match[0].length) };
 }
+
+export const browserWork: StoredWork = { get: loadItem, keys: listStoredKeys };
+
+export const isDone = (step: string): boolean => readStepResult(getStepKeys(step), browserWork) !== undefined;
 
 export const hasReadChapter = (): boolean =>
   listStoredKeys().some((key) => key.startsWith(getMarkKey("chapter:")) && loadItem(key) === "done");
@@ -51,7 +61,7 @@ export function savePlace(pathname: string, heading: string, step: string | unde
   if (step !== undefined && !isDone(step)) storeIfChanged(lastChapterKey, step);
 }
 
-/** Marks a chapter as done when the reader reaches its summary, unless they've set it themselves. */
+/** Marks a chapter as done when the reader has read to its end, unless they've set it themselves. */
 export function markDoneIfRead(step: string): void {
   if (loadItem(getMarkKey(step)) === undefined) setDone(step, true);
 }

@@ -1,7 +1,7 @@
 /** Runs on every page: shows the reader's progress, and where they are in the page. */
 import { hasAccount } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
-import { hasReadChapter, isDone, markDoneIfRead, setDone, watchProgress } from "../course/progress.ts";
+import { hasReadChapter, isDone, setDone, watchProgress } from "../course/progress.ts";
 import { recordVisitUnlessBack } from "../course/last-visit.ts";
 
 if (hasAccount()) void trackImport(import("../account/client.ts"));
@@ -22,15 +22,6 @@ watchProgress(renderProgress);
 watchProgress(() => recordVisitUnlessBack(hasReadChapter()));
 
 const lesson = document.getElementById("lesson");
-const lessonEnd = lesson?.querySelector(".step-end");
-if (lesson && lessonEnd) {
-  const observer = new IntersectionObserver((entries) => {
-    if (entries.some(({ isIntersecting }) => isIntersecting)) markDoneIfRead(getStepKey(lessonEnd));
-  });
-  // A reader can jump past the summary, and leave without following Next.
-  for (const target of lesson.querySelectorAll("#summary, .step-end")) observer.observe(target);
-}
-
 const header = document.querySelector<HTMLElement>(".site-header")!;
 const outlineLinks = [...document.querySelectorAll<HTMLAnchorElement>("[data-outline] a")];
 

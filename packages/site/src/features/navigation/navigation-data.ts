@@ -4,7 +4,7 @@ export interface NavigationLink {
   /** Only for steps of the course. */
   readonly step?: {
     readonly key: string;
-    readonly kind: "chapter" | "lab" | "exercise" | "drill" | "page";
+    readonly kind: "chapter" | "lab" | "exercise" | "drill" | "page" | "rehearsal";
     /** Only a lesson has one. */
     readonly number?: number | undefined;
   };

@@ -2,11 +2,12 @@
  * Stores the last heading that the reader read, for Continue and for a link at the top of the page.
  *
  * Not every heading on screen is being read. One that's further on counts as soon as scrolling pauses. Any other only
- * counts if the reader stays there, since they may be on their way up to the menu. Looking something up through a link
- * or a search doesn't count until they read on.
+ * counts if the reader stays there, since they may be on their way up to the menu. So does a jump to the lesson's end.
+ * Looking something up through a link or a search doesn't count until they read on.
  */
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { deleteItem, loadItem } from "../../shared/storage.ts";
+import { watchLessonEnd } from "../course/lesson-end.ts";
 import { getPlaceKey, isDone, isLastRead, savePlace } from "../course/progress.ts";
 
 const pauseMs = 300;
@@ -18,6 +19,7 @@ const key = getPlaceKey(location.pathname);
 const lesson = document.getElementById("lesson");
 const sections = [...document.querySelectorAll<HTMLElement>("#lesson :is(h2, h3)[id]")];
 const step = lesson?.querySelector<HTMLElement>("[data-continues]")?.dataset["step"];
+const isLookingAtEnd = lesson === null ? () => false : watchLessonEnd(lesson, { pauseMs, stayMs });
 
 /** Returns the last heading above the middle of the viewport, or `undefined` in the introduction or another tab. */
 const findCurrentSection = (): HTMLElement | undefined =>
@@ -50,7 +52,7 @@ function decideWhenRead(section: HTMLElement): "now" | "after a stay" | "never" 
   if (Math.abs(screensPastTarget) < lookupScreens) return isLastRead(step) ? "after a stay" : "never";
   const saved = findSavedSection();
   const isFurther = saved === undefined || sections.indexOf(section) > sections.indexOf(saved);
-  return isFurther && screensPastTarget > 0 ? "now" : "after a stay";
+  return isFurther && screensPastTarget > 0 && !isLookingAtEnd() ? "now" : "after a stay";
 }
 
 let pauseTimer: ReturnType<typeof setTimeout> | undefined;

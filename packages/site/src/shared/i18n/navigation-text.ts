@@ -61,7 +61,15 @@ const english = {
   closing: "That’s the whole short book. Thank you for reading. The next system to look at is your own.",
   askYourTeam: "Take the questions to your team",
   tryTheTools: "Try the tools on your service",
-  kinds: { chapter: "Chapter", lab: "Lab", exercise: "Exercise", drill: "Drill", page: "Our page" },
+  kinds: {
+    chapter: "Chapter",
+    lab: "Lab",
+    exercise: "Exercise",
+    drill: "Drill",
+    page: "Our page",
+    rehearsal: "Rehearsal",
+  },
+  ownRehearsal: "Our rehearsal",
 };
 
 const german: typeof english = {
@@ -124,7 +132,15 @@ const german: typeof english = {
   closing: "Das war das kurze Buch. Danke fürs Lesen. Als Nächstes ist Ihr eigenes System dran.",
   askYourTeam: "Die Fragen ins Team mitnehmen",
   tryTheTools: "Die Werkzeuge am eigenen Dienst ausprobieren",
-  kinds: { chapter: "Kapitel", lab: "Labor", exercise: "Übung", drill: "Drill", page: "Unsere Seite" },
+  kinds: {
+    chapter: "Kapitel",
+    lab: "Labor",
+    exercise: "Übung",
+    drill: "Drill",
+    page: "Unsere Seite",
+    rehearsal: "Probe",
+  },
+  ownRehearsal: "Unsere Probe",
 };
 
 export const navigationText = uiText.tag === "de" ? german : english;

@@ -21,14 +21,23 @@ function createPlayer(isJson = false) {
 }
 
 it.each<[string, Task, Result["code"], object]>([
-  ["a passed game", game, 0, { "redis-full": ["no-ttl"] }],
+  [
+    "a passed game",
+    game,
+    0,
+    { "redis-full": ["no-ttl"], passedOn: { "redis-full": { "no-ttl": expect.any(String) } } },
+  ],
   ["a failed game", game, 1, {}],
   ["no verdict", game, 2, {}],
   ["a runbook", { ...game, runbook: { name: "ours.md" } }, 0, {}],
-])("only records a pass for a game that passed: %s", async (_, task, code, passes) => {
-  const { player, readPasses } = createPlayer();
-  expect(await reportResult(task, { code, hasPlayed: true }, player)).toBe(code);
+])("only records a pass, and prints its link, for a game that passed: %s", async (_, task, code, passes) => {
+  const { player, printed, readPasses } = createPlayer();
+  const options = { trackUrl: "https://example.org/tracks/a/" };
+  expect(await reportResult({ ...task, options }, { code, hasPlayed: true }, player)).toBe(code);
   expect(readPasses()).toEqual(passes);
+  expect(printed.out.includes("\nhttps://example.org/tracks/a/#passed:redis-full%3Ano-ttl=")).toBe(
+    "passedOn" in passes,
+  );
 });
 
 it.each<[Partial<Result>, string]>([

@@ -5,6 +5,7 @@ import type { Environment, ExitCode } from "../../../command-line.ts";
 import { UserError } from "../../../terminal.ts";
 import type { Terminal } from "../../../terminal.ts";
 import { saveDebrief } from "../debrief-file.ts";
+import { createPassLink, formatLinkLines } from "../pass-link.ts";
 import { waitToLeave } from "../play.ts";
 import type { Player } from "../play.ts";
 import { print } from "../print.ts";
@@ -27,20 +28,23 @@ async function saveUntrustedDebrief(path: string, debrief: Debrief, terminal: Te
   }
 }
 
-/** Does the part of a grade that needs the host: the JSON, the record of passes, and the debrief's file. */
+/** Does the part of a grade that needs the host: the JSON, the record of passes, the link, and the debrief's file. */
 export async function reportResult(task: Task, result: Result, player: Player): Promise<ExitCode> {
   const { code, json, debrief, error } = result;
   if (error !== undefined) throw new UserError(sanitize(error));
-  if (player.isJson) {
-    if (json === undefined) throw new UserError("The container's result has no JSON, so there's no verdict.");
-    print(player, json, "");
-  }
+  if (player.isJson && json === undefined)
+    throw new UserError("The container's result has no JSON, so there's no verdict.");
   const incident = loadIncident(task.incident);
+  const { debriefFile, trackUrl } = task.options;
+  let link: string | undefined;
   if (code === 0 && task.runbook === undefined) {
-    const warning = player.progress.recordPass(incident, getComplication(incident, task.seeds[0]!).name);
+    const variation = getComplication(incident, task.seeds[0]!).name;
+    const warning = player.progress.recordPass(incident, variation);
     if (warning !== undefined) player.terminal.err(`${warning}\n`);
+    link = createPassLink(trackUrl, incident, variation, player.progress);
   }
-  const { debriefFile } = task.options;
+  // The container has already printed the grade's text.
+  if (player.isJson || link !== undefined) print(player, { ...json, link }, formatLinkLines(link).join("\n"));
   if (debriefFile !== undefined && debrief !== undefined) {
     await saveUntrustedDebrief(debriefFile, debrief, player.terminal);
   }
@@ -63,6 +67,8 @@ export async function runInContainer(
   if (!hasImage) await buildImage(engine, image, terminal);
   const request: Request = {
     ...task,
+    // The host prints the link, because it has the right time zone.
+    options: { ...task.options, trackUrl: undefined },
     isJson,
     userShell: { ...getUserShell(), command: getContainerCommand(environment) },
     passes,

@@ -1,0 +1,133 @@
+/** An edition's named tracks, and the steps that only a track can have. */
+import { bookDir } from "@fieldbook/book/dir";
+import { chapterUrl, findPageId, formatPlayCommand, getPlayUrl, toStepKey } from "@fieldbook/content";
+import type { Chapter, EditionBook, PlannedTrack } from "@fieldbook/content";
+import { formatIncidentName } from "@fieldbook/content/edition-incidents";
+import { getTrackUrl } from "@fieldbook/content/progress";
+import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
+import { toRehearsalKey } from "../../features/course/progress.ts";
+import type { Step } from "./course.ts";
+import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
+
+/** The details of a rehearsal step. Its `url` leads to its place in the track, which has the command with `--link`. */
+export interface TrackRehearsal {
+  /** The incident's name in a pass link. */
+  readonly name: string;
+  readonly command: string;
+  readonly variations: number;
+  readonly isOwn: boolean;
+  /** The page with its alert. A stock incident has none if an edition hides its runbook. */
+  readonly playUrl: string | undefined;
+}
+
+export interface Track {
+  readonly id: string;
+  readonly title: string;
+  /** Email addresses. */
+  readonly leads: readonly string[];
+  readonly steps: readonly Step[];
+}
+
+/** The track that comes before the course, and that Next and Continue follow. */
+export const startTrackId = "start";
+
+const minutesPerRehearsal = 30;
+
+/** Returns the ID of a rehearsal's row on a track's page. */
+export const getRehearsalAnchor = ({ id }: Step): string => `rehearse-${id.replaceAll("/", "--")}`;
+
+/** Groups the names that tracks give their pages or rehearsals by page ID. A track can use a page's former name. */
+function groupNamesByPage(
+  { courseChanges, records = new Map() }: EditionBook,
+  kind: "page" | "rehearsal",
+): ReadonlyMap<string | undefined, readonly string[]> {
+  const tracks = courseChanges.toReversed().flatMap((changes) => Object.entries(changes.tracks ?? {}));
+  const startFirst = tracks.toSorted(([a], [b]) => Number(b === startTrackId) - Number(a === startTrackId));
+  const names = startFirst.flatMap(([, track]) =>
+    track === undefined || Array.isArray(track) ? [] : track.steps.flatMap((step) => step[kind] ?? []),
+  );
+  return Map.groupBy(names, (name) => findPageId(name, records));
+}
+
+/**
+ * Returns a step for each ordinary page, by the keys that tracks can use for it. Its check mark is stored under the name
+ * that the start track uses, or else the first track that lists it, so that all tracks share one.
+ */
+export function listPageSteps(edition: EditionBook, estimateMinutes: (page: Chapter) => number): Map<string, Step> {
+  const namesById = groupNamesByPage(edition, "page");
+  return new Map(
+    edition.pages.flatMap((page) => {
+      const { id, title, subtitle } = page;
+      const keys = (namesById.get(id) ?? [id]).map((name) => toStepKey("page", name));
+      // Rounded, so that most edits to the page don't change the other steps' pages.
+      const minutes = 5 * Math.ceil(estimateMinutes(page) / 5);
+      const step: Step = { kind: "page", id, key: keys[0]!, title, url: chapterUrl(id), minutes, blurb: subtitle };
+      return keys.map((key) => [key, step] as const);
+    }),
+  );
+}
+
+/** @param ids The incident's ID, and then its former IDs. */
+const createRehearsalStep = (ids: readonly string[], title: string, rehearsal: TrackRehearsal): Step => ({
+  kind: "rehearsal",
+  id: ids[0]!,
+  key: toRehearsalKey(ids),
+  title,
+  // `resolveTracks` sets this.
+  url: "",
+  minutes: minutesPerRehearsal,
+  rehearsal,
+});
+
+/** Returns a step for each incident, by the keys that tracks can use for it. As in the CLI, a stock name wins. */
+export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, Step> {
+  const stockNames = listStockRehearsals(bookDir);
+  const namesById = groupNamesByPage(edition, "rehearsal");
+  const steps = new Map<string, Step>();
+  for (const { id, title, incidentAlert } of edition.pages) {
+    const record = edition.records?.get(id);
+    if (incidentAlert === undefined || record === undefined) continue;
+    const name = formatIncidentName(record.file, stockNames);
+    const playUrl = getPlayUrl(chapterUrl(id));
+    const rehearsal = { name, command: formatPlayCommand(name), variations: 1, isOwn: true, playUrl };
+    const step = createRehearsalStep([id, ...record.formerIds], title, rehearsal);
+    for (const spelling of namesById.get(id) ?? [name]) steps.set(toStepKey("rehearsal", spelling), step);
+  }
+  const offers = listAllRehearsalOffers(edition);
+  for (const name of stockNames) {
+    const { summary, variations } = readStoredResult(bookDir, name)!.card;
+    const playUrl = offers.find((offer) => offer.name === name)?.url;
+    const rehearsal = { name, command: getRehearsalCommand({ name }), variations, isOwn: false, playUrl };
+    steps.set(toStepKey("rehearsal", name), createRehearsalStep([name], summary, rehearsal));
+  }
+  return steps;
+}
+
+/** Looks up each track's steps. Hidden steps drop out, and so does a track that has none left. */
+export function resolveTracks(
+  planned: ReadonlyMap<string, PlannedTrack>,
+  catalog: ReadonlyMap<string, Step>,
+  courseSteps: readonly Step[],
+): readonly Track[] {
+  const tracks = [...planned].map(([id, { title, leads, steps: entries }]): Track => {
+    const steps = entries.flatMap(({ key, kind, blurb }) => {
+      const inCourse = courseSteps.find((step) => step.key === key);
+      // Next couldn't lead on from a step that was removed from the course.
+      const needsCourse = id === startTrackId && kind !== "page" && kind !== "rehearsal";
+      const step = needsCourse ? inCourse : (inCourse ?? catalog.get(key));
+      if (step === undefined) return [];
+      const url = kind === "rehearsal" ? `${getTrackUrl(id)}#${getRehearsalAnchor(step)}` : step.url;
+      return { ...step, url, blurb: blurb ?? step.blurb };
+    });
+    // Two names can lead to one page.
+    const unique = steps.filter((step) => step === steps.find(({ key }) => key === step.key));
+    return { id, title, leads, steps: unique };
+  });
+  return tracks.filter(({ steps }) => steps.length > 0);
+}
+
+/** Returns the start track with the course's own step objects, which is how Next recognizes them. */
+export function findStartTrack(tracks: readonly Track[], courseSteps: readonly Step[]): Pick<Track, "title" | "steps"> {
+  const { title = "Start here", steps = [] } = tracks.find(({ id }) => id === startTrackId) ?? {};
+  return { title, steps: steps.map((step) => courseSteps.find(({ key }) => key === step.key) ?? step) };
+}
