@@ -1,4 +1,5 @@
 import { accountMigrations } from "./accounts/account-tables.ts";
+import { shareMigration } from "./tracks/share-tables.ts";
 import { anchorMigrations } from "./anchors/anchor-tables.ts";
 import { counterexampleMigrations } from "./counterexamples/counterexample-tables.ts";
 import { reviewMigrations } from "./reviews/review-tables.ts";
@@ -27,6 +28,7 @@ export const allMigrations = [
   ...pageMigrations,
   noticeMigration,
   storeIdMigration,
+  shareMigration,
 ];
 
 /**

@@ -43,6 +43,7 @@ import { EditPlanner } from "./suggestions/edit-planner.ts";
 import { readCheckout } from "./suggestions/served-checkout.ts";
 import { readStoreRecord, writeStoreRecord } from "./team-store.ts";
 import { readSiteTheme } from "./threads/pages/site-theme.ts";
+import { readPublishedTracks } from "./tracks/published-tracks.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
 
@@ -237,6 +238,7 @@ async function openSite(
   const { folder } = options;
   // Read the files first, so that a bad one leaves the replaced site fully working.
   const text = readPublishedText(folder);
+  const tracks = readPublishedTracks(folder);
   const services = await openServices(settings, folder, store);
   await replaced?.retire();
   const resolver = text && new AnchorResolver(store, text);
@@ -261,7 +263,7 @@ async function openSite(
   let isRetired = false;
   const routes = new Hono()
     .route("/", header)
-    .route("/", people.createRoutes(theme))
+    .route("/", people.createRoutes(theme, tracks))
     .use(async (context, next) =>
       isRetired && isDiscussionWrite(context.req) ? sendError(context, unfinishedPublish, theme) : next(),
     )

@@ -124,7 +124,15 @@ interface BlockedIdentityTable {
 
 export const ssoApprovalMs = 30 * 24 * 60 * 60 * 1_000;
 
+/** An address that the SSO provider verified, or that an owner confirmed. It only counts while the user has it. */
+interface ConfirmedAddressTable {
+  readonly user_id: string;
+  readonly email: string;
+  readonly confirmed_at: number;
+}
+
 export interface AccountTables {
+  readonly confirmed_address: ConfirmedAddressTable;
   readonly sso_approval: SsoApprovalTable;
   readonly blocked_identity: BlockedIdentityTable;
   readonly user: UserTable;
@@ -266,6 +274,19 @@ const sessionProvider: Migration = {
   up: async (db) => db.schema.alterTable("session").addColumn("provider", "text").execute(),
 };
 
+const confirmedAddresses: Migration = {
+  name: "1100-confirmed-addresses",
+  up: async (db, kind) => {
+    const text = sql.raw(getBinaryTextType(kind)) as unknown as ColumnDataType;
+    await db.schema
+      .createTable("confirmed_address")
+      .addColumn("user_id", text, (column) => column.primaryKey().references("user.id").onDelete("cascade"))
+      .addColumn("email", "text", (column) => column.notNull())
+      .addColumn("confirmed_at", "bigint", (column) => column.notNull())
+      .execute();
+  },
+};
+
 /** These run even if accounts are disabled, so that every store has the same schema. */
 export const accountMigrations: readonly Migration[] = [
   accounts,
@@ -276,4 +297,5 @@ export const accountMigrations: readonly Migration[] = [
   invitationQueue,
   blockedIdentities,
   sessionProvider,
+  confirmedAddresses,
 ];

@@ -4,6 +4,7 @@ import { isRejectedStatement } from "../data/dialects.ts";
 import type { Tables } from "../data/schema.ts";
 import type { Store } from "../data/store.ts";
 import { upsertPerson } from "../threads/people.ts";
+import { endAllShares } from "../tracks/share-tables.ts";
 import { AccountError } from "./account-error.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import type { AccountTables, InvitationTable } from "./account-tables.ts";
@@ -318,7 +319,7 @@ export class Accounts {
   }
 
   /**
-   * Changes a user's role, or blocks them. Blocking ends their sessions and revokes their tokens.
+   * Changes a user's role, or blocks them. Blocking ends their sessions and sharing, and revokes their tokens.
    *
    * @throws AccountError if the actor isn't an owner, or no owner would remain.
    */
@@ -341,7 +342,9 @@ export class Accounts {
         await issuedLinks.execute();
         await tx.deleteFrom("sso_approval").where("approved_by", "=", personId).execute();
       }
-      if (change === "shut-out") await revokeAccess(tx, personId);
+      if (change !== "shut-out") return;
+      await revokeAccess(tx, personId);
+      await endAllShares(tx, personId);
     });
   }
 

@@ -1,3 +1,4 @@
+import type { PublishedTrack } from "@fieldbook/content/progress";
 import type { Context, Hono } from "hono";
 import { addHeaders } from "../add-headers.ts";
 import type { PublishedText } from "../anchors/published-text.ts";
@@ -38,7 +39,7 @@ export interface Users {
   readonly lastKnown: LastKnownAccess;
   readonly team?: Team;
   /** Creates the authentication and health routes for one build. Mount them first. */
-  createRoutes(theme: SiteTheme): Hono;
+  createRoutes(theme: SiteTheme, tracks: readonly PublishedTrack[]): Hono;
   /**
    * Starts one build's background work once the server is listening.
    * @returns A function that stops it.
@@ -73,7 +74,8 @@ export async function openTeam(store: Store, { settings, teamSettings, log, buil
     identify: team.identify,
     lastKnown: rememberAccess(store, teamSettings),
     team,
-    createRoutes: (theme) => team.createRoutes({ ...theme, hasServices: settings.readinessDir !== undefined }),
+    createRoutes: (theme, tracks) =>
+      team.createRoutes({ ...theme, hasServices: settings.readinessDir !== undefined }, tracks),
     start: (theme, services, text) => {
       company = theme.company;
       if (secret !== undefined) {

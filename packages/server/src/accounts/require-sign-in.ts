@@ -33,7 +33,8 @@ export const requireSignIn =
     if (isPublicPath(path) || (method === "POST" && draftPaths.test(path))) return next();
     if (isAtLeast(await identify(context.req.raw), "reader")) {
       await next();
-      addHeaders(context, privateCaching);
+      // Otherwise, Back would show a lead the progress of someone who has stopped sharing.
+      addHeaders(context, path.startsWith("/account/tracks/") ? { "Cache-Control": "no-store" } : privateCaching);
       return undefined;
     }
     context.header("Cache-Control", "no-store");

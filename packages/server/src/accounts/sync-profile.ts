@@ -3,10 +3,18 @@ import { getAccountDatabase } from "./account-tables.ts";
 import { AccountError } from "./account-error.ts";
 import type { Role } from "./actor.ts";
 import { lockAudit, recordAuditEvent } from "./audit-log.ts";
+import { recordConfirmation } from "./confirmed-addresses.ts";
 import { redeemInvitations } from "./sso-invitations.ts";
 import { updateProfile } from "./update-profile.ts";
 import type { Profile } from "./provider-profile.ts";
-import { findClaim, hasGroupOverage, readEmail, isEmailUnverified, readName } from "./provider-profile.ts";
+import {
+  findClaim,
+  hasGroupOverage,
+  readEmail,
+  isEmailUnverified,
+  isEmailVerified,
+  readName,
+} from "./provider-profile.ts";
 
 /** The roles a provider can assign. Only owners can appoint owners. */
 export type SsoRole = Exclude<Role, "owner">;
@@ -85,6 +93,14 @@ export async function syncProfile(
         // If another account has the address, keep the old one.
         if (!(error instanceof AccountError)) throw error;
         await updateProfile(store, tx, userId, { id: userId, name, email: user.email });
+      }
+      if (isEmailVerified(profile)) {
+        await recordConfirmation(store, tx, {
+          userId,
+          email: readEmail(profile),
+          actorId: userId,
+          source: "by single sign-on",
+        });
       }
       if (role === user.role) return;
       await tx.updateTable("user").set({ role }).where("id", "=", userId).execute();

@@ -1,3 +1,4 @@
+import type { PublishedTrack } from "@fieldbook/content/progress";
 import { getConnInfo } from "@hono/node-server/conninfo";
 import { Hono } from "hono";
 import type { Context } from "hono";
@@ -45,7 +46,7 @@ export interface Team {
    * Creates the auth middleware, health checks, and account pages. Mount these first, because they protect every later
    * route. Rate limits are shared between calls.
    */
-  readonly createRoutes: (theme?: SiteTheme) => Hono;
+  readonly createRoutes: (theme?: SiteTheme, tracks?: readonly PublishedTrack[]) => Hono;
 }
 
 const attemptBurst = 10;
@@ -72,7 +73,7 @@ export function createTeam({ store, settings, deliver, onError = () => {} }: Tea
   const { publicUrl, oidc } = settings;
   const singleSignOn = oidc === undefined ? undefined : new SingleSignOn(store, { ...settings, oidc }, onError);
   const limits = { attempts, attemptsByIp: new AttemptLimiter(attemptsByIp), getIpAddress };
-  const createRoutes = (theme = plainTheme): Hono => {
+  const createRoutes = (theme = plainTheme, tracks: readonly PublishedTrack[] = []): Hono => {
     const routes = new Hono();
     routes.onError(async (error, context) => {
       onError(error);
@@ -105,7 +106,7 @@ export function createTeam({ store, settings, deliver, onError = () => {} }: Tea
     routes.route("/", createHealthRoutes(store));
     routes.route(
       "/",
-      createAccountPages({ store, accounts, mailer, invitations, publicUrl, singleSignOn, theme, ...limits }),
+      createAccountPages({ store, accounts, mailer, invitations, publicUrl, singleSignOn, theme, tracks, ...limits }),
     );
     return routes;
   };

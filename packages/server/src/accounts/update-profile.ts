@@ -39,8 +39,9 @@ export async function updateProfile(
     const wasSentToOldAddress = sql<boolean>`lower(email) = ${user.email}`;
     await tx.deleteFrom("invitation").where(wasSentToOldAddress).where("used_at", "is", null).execute();
     await tx.updateTable("invitation").set({ email: null }).where(wasSentToOldAddress).execute();
-    // Reset links went to the old address, and an approval covered only that address.
+    // Reset links went to the old address, and an approval or a confirmation covered only that address.
     await cancelResetLinks(tx, id);
+    await tx.deleteFrom("confirmed_address").where("user_id", "=", id).execute();
     await tx.deleteFrom("sso_approval").where("user_id", "=", id).execute();
   }
   await upsertPerson(tx as unknown as Transaction<Tables>, { id, name });

@@ -17,6 +17,7 @@ export const ownTables: ReadonlySet<string> = new Set([
   "blocked_identity",
   "build_notice",
   "chapter_follower",
+  "confirmed_address",
   "counterexample",
   "ending_mail",
   "failed_sign_in",
@@ -41,6 +42,7 @@ export const ownTables: ReadonlySet<string> = new Set([
   "subscription",
   "thread",
   "thread_event",
+  "track_share",
   "user",
   "verification",
 ]);

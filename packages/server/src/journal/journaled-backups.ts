@@ -57,6 +57,8 @@ interface Adjustments extends ReappliedAccess {
   readonly revokedTokens: number;
   /** The number of users whose consent to store numbers was cleared. */
   readonly clearedConsents: number;
+  /** The number of track shares that were ended. */
+  readonly endedShares: number;
   /** The email addresses of the owners who aren't blocked. */
   readonly owners: readonly string[];
 }
@@ -92,6 +94,7 @@ async function adjust(store: Store, tx: Transaction<Tables>, journal: Journal): 
   const erasures = await reapplyErasures(store, tx, journal, team);
   const access = await reapplyAccess(store, accounts, journal, team);
   const consents = await asUntypedDatabase(tx).deleteFrom("numbers_consent").executeTakeFirstOrThrow();
+  const shares = await asUntypedDatabase(tx).deleteFrom("track_share").executeTakeFirstOrThrow();
   const owners = accounts.selectFrom("user").select(["email", "shutOut"]).where("role", "=", "owner").orderBy("email");
   return {
     ...access,
@@ -99,6 +102,7 @@ async function adjust(store: Store, tx: Transaction<Tables>, journal: Journal): 
     erasures,
     revokedTokens,
     clearedConsents: Number(consents.numDeletedRows),
+    endedShares: Number(shares.numDeletedRows),
     owners: (await owners.execute()).filter(({ shutOut }) => !shutOut).map(({ email }) => email),
   };
 }

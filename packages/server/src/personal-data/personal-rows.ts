@@ -36,6 +36,9 @@ export const personalTables: readonly PersonalTable[] = [
   { table: "api_token", column: "user_id", omittedColumns: ["secret_hash"], removal: "deleted" },
   { table: "saved_work", column: "user_id", isPrivate: true, removal: "deleted" },
   { table: "numbers_consent", column: "user_id", removal: "deleted" },
+  // Removing a lead deletes the shares with them too, through the table's foreign key.
+  { table: "track_share", column: "user_id", isPrivate: true, removal: "deleted" },
+  { table: "confirmed_address", column: "user_id", removal: "deleted" },
   { table: "failed_sign_in", column: "user_id", removal: "deleted" },
   { table: "notification", column: "person_id", removal: "deleted" },
   { table: "build_notice", column: "person_id", removal: "deleted" },

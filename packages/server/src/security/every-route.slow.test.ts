@@ -50,6 +50,13 @@ const pageRules: Readonly<Record<string, Caller>> = {
   "GET /account/work": "reader",
   "PATCH /account/work": "reader",
   "POST /account/numbers": "reader",
+  "GET /tracks/table.css": "reader",
+  // A role makes no difference to who sees a learner. See tracks/sharing.slow.test.ts.
+  "GET /account/tracks/:id/": "reader",
+  "GET /account/tracks/:id/sharing": "reader",
+  "POST /account/tracks/:id/sharing": "reader",
+  "POST /account/shares/stop": "reader",
+  "POST /people/:id/confirmation": "owner",
   "GET /people/": "owner",
   "GET /people/:id/": "owner",
   "POST /people/:id/": "owner",

@@ -9,6 +9,7 @@ const report = {
   unmatchedBlocks: [],
   revokedTokens: 2,
   clearedConsents: 0,
+  endedShares: 0,
   owners: [ada.email],
 };
 

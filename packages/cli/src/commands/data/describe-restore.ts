@@ -69,15 +69,18 @@ function describeOwners({ owners, users, erasures }: Report): readonly string[] 
 
 /** Returns a line for each thing that a restore changed, with what the operator has to do about it. */
 export function describeRestore(report: Report): readonly string[] {
-  const { users, revokedTokens, clearedConsents } = report;
+  const { users, revokedTokens, clearedConsents, endedShares } = report;
   const revocation = `Revoked all sessions, all unused links, and ${pluralize(revokedTokens, "API token")}. Scripts and feed readers need new tokens from /account/.`;
   const consents = `Cleared consent to save numbers for ${pluralize(clearedConsents, "user")}, who may have withdrawn it since the backup. Their saved numbers were restored. Ask them to choose again at /account/.`;
+  const shares =
+    "Ended all sharing of track progress, because learners may have stopped since the backup. Their progress was restored. Ask them to share again on each track's page.";
   return [
     describeJournal(report),
     ...describeErasures(report),
     ...describeUsers(report),
     ...(users.length > 0 ? [revocation] : []),
     ...(clearedConsents > 0 ? [consents] : []),
+    ...(endedShares > 0 ? [shares] : []),
     ...describeOwners(report),
   ];
 }

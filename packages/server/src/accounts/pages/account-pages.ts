@@ -12,6 +12,8 @@ import type { Actor } from "../actor.ts";
 import { createApiToken, listApiTokens, revokeApiToken } from "../api-tokens.ts";
 import { exportPerson } from "../../personal-data/personal-rows.ts";
 import { readWork } from "../../saved-work/saved-work.ts";
+import { listShares } from "../../tracks/shares.ts";
+import { addTrackRoutes } from "../../tracks/track-routes.ts";
 import { renderAccountPage } from "./account-templates.ts";
 import { addPeopleRoutes } from "./people-pages.ts";
 import { signInPages } from "./sign-in-pages.ts";
@@ -73,6 +75,7 @@ export function createAccountPages(options: AccountPageOptions): Hono {
   profileRoutes(pages, options);
   preferenceRoutes(pages, options);
   addWorkRoutes(pages, options);
+  addTrackRoutes(pages, options);
   addPeopleRoutes(pages, options);
   return pages;
 }
@@ -90,7 +93,8 @@ function profileRoutes(pages: Hono, options: AccountPageOptions): void {
     const session = await accounts.findSessionId(context.req.raw.headers);
     const mail = mailer.sendsMail ? await readMailChoice(store, actor.id) : undefined;
     const work = await readWork(store, actor.id);
-    const page = renderAccountPage({ actor, sessions, session, tokens, work, newToken, errorMessage, mail });
+    const shares = await listShares(store, options.tracks, actor.id);
+    const page = renderAccountPage({ actor, sessions, session, tokens, work, shares, newToken, errorMessage, mail });
     return renderPage(context, options, "My account", page, errorMessage === undefined ? 200 : 400, actor);
   };
   pages.get(

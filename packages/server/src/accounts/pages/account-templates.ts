@@ -4,6 +4,8 @@ import type { MailChoice } from "../../mail/mail-tables.ts";
 import { markup } from "../../threads/pages/html.ts";
 import type { Html } from "../../threads/pages/html.ts";
 import { formatTime } from "../../threads/pages/templates.ts";
+import type { Share } from "../../tracks/shares.ts";
+import { renderSharesSection } from "../../tracks/track-templates.ts";
 import type { SessionSummary } from "../sessions.ts";
 import { tokenScopes, isAtLeast } from "../actor.ts";
 import type { Actor } from "../actor.ts";
@@ -73,13 +75,17 @@ export const renderSignInPage = ({
       <label>Password <input name="password" type="password" autocomplete="current-password" required maxlength="256" /></label>
       <button>Sign in</button>
     </form>
-    ${singleSignOn && markup`<p><a href="/sign-in/oidc/?to=${encodeURIComponent(to)}">Sign in with your organization</a></p>`}
+    ${singleSignOn && markup`<p><a href="/sign-in/oidc/?to=${encodeURIComponent(to)}" data-single-sign-on>Sign in with your organization</a></p>`}
     ${
       sendsMail
         ? markup`<p><a href="/forgotten-password/">Forgot your password?</a></p>`
         : markup`<p class="threads-muted">Forgot your password? Ask an owner for a reset link.</p>`
     }
     <p class="threads-muted">Have an invitation? Open the link you were sent, or <a href="/invitation/">join here</a>.</p>`;
+
+/** The script in link-script.ts follows this link, after it adds the fragment that it kept during SSO. */
+export const renderReturnPage = (to: string): Html =>
+  markup`<h1>You're signed in</h1><p><a href="${to}" data-return>Continue</a></p>`;
 
 /** The script in link-script.ts fills this field from the URL and hides it. */
 const renderSecretField = (label: string, name: string, value: string | undefined): Html =>
@@ -135,6 +141,7 @@ export interface AccountView {
   readonly session: string | undefined;
   readonly tokens: readonly ApiTokenSummary[];
   readonly work: SavedWork;
+  readonly shares: readonly Share[];
   /** A new token, which is shown only once. */
   readonly newToken?: string;
   /** The error from a password change. */
@@ -168,6 +175,7 @@ export const renderAccountPage = ({
   session,
   tokens,
   work,
+  shares,
   newToken,
   errorMessage,
   mail,
@@ -175,6 +183,7 @@ export const renderAccountPage = ({
   markup`<h1 dir="auto">${actor.name}</h1><p>Your role: ${actor.role}.</p>
     ${signOutForm}
     ${renderWorkSection(work)}
+    ${renderSharesSection(shares)}
     <h2>Password</h2>${renderErrorNotice(errorMessage)}
     <form class="threads-form" method="post" action="/account/password">
       <label>Current password

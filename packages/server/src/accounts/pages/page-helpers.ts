@@ -1,3 +1,4 @@
+import type { PublishedTrack } from "@fieldbook/content/progress";
 import type { Context } from "hono";
 import * as v from "valibot";
 import type { Store } from "../../data/store.ts";
@@ -29,6 +30,7 @@ export interface AccountPageOptions {
   /** Undefined if SSO isn't configured. */
   readonly singleSignOn: SingleSignOn | undefined;
   readonly theme: SiteTheme;
+  readonly tracks: readonly PublishedTrack[];
   /** Limits sign-in and join attempts per IP address and account. */
   readonly attempts: AttemptLimiter;
   /** Limits attempts per IP address, to slow password spraying. */

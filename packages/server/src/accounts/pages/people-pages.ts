@@ -5,6 +5,8 @@ import { purgeDelayed } from "../../personal-data/purge.ts";
 import { removePerson } from "../../personal-data/remove-person.ts";
 import { renderMessagePage } from "../../threads/pages/templates.ts";
 import { AccountError } from "../account-error.ts";
+import { getAccountDatabase } from "../account-tables.ts";
+import { confirmAddress, isAddressConfirmed } from "../confirmed-addresses.ts";
 import type { TeamUser } from "../list-users.ts";
 import { isAtLeast } from "../actor.ts";
 import type { Actor } from "../actor.ts";
@@ -29,6 +31,7 @@ const otherChanges = v.picklist(["shut-out", "new-password", "single-sign-on"]);
 const changeForm = v.object({ change: v.union([role, otherChanges]) });
 const removalForm = v.object({ texts: v.picklist(["kept", "deleted"]) });
 const detailsForm = v.object({ name: nameField, email });
+const confirmationForm = v.object({ email: v.string() });
 
 type InviteOutcome = Pick<PeopleView, "newLink" | "invited" | "submitted">;
 
@@ -172,6 +175,10 @@ function listRoutes(pages: Hono, options: AccountPageOptions, requireOwner: Owne
 /** The page for editing, exporting, or removing one user. */
 function personRoutes(pages: Hono, options: AccountPageOptions, requireOwner: OwnerGuard): void {
   const { store, accounts } = options;
+  const showUser = async (context: Context, actor: Actor, user: TeamUser, errorMessage?: string): Promise<Response> => {
+    const page = renderUserPage(user, await isAddressConfirmed(getAccountDatabase(store), user.id), errorMessage);
+    return renderPage(context, options, user.name, page, errorMessage === undefined ? 200 : 400, actor);
+  };
   const withUser = (handle: (context: Context, actor: Actor, user: TeamUser) => Promise<Response>) =>
     requireOwner(async (context, actor) => {
       const user = (await accounts.listUsers()).find(({ id }) => id === context.req.param("id"));
@@ -182,12 +189,18 @@ function personRoutes(pages: Hono, options: AccountPageOptions, requireOwner: Ow
         return await handle(context, actor, user);
       } catch (error) {
         if (!(error instanceof AccountError)) throw error;
-        return renderPage(context, options, user.name, renderUserPage(user, error.message), 400, actor);
+        return showUser(context, actor, user, error.message);
       }
     });
-  pages.get(
-    "/people/:id/",
-    withUser(async (context, actor, user) => renderPage(context, options, user.name, renderUserPage(user), 200, actor)),
+  pages.get("/people/:id/", withUser(showUser));
+  pages.post(
+    "/people/:id/confirmation",
+    withUser(async (context, actor, { id }) => {
+      const parsed = await readForm(context, confirmationForm);
+      if (!parsed.success) throw new AccountError("The form has no address to confirm.");
+      await confirmAddress(store, actor, id, parsed.output.email);
+      return context.redirect(`/people/${id}/`, 303);
+    }),
   );
   pages.post(
     "/people/:id/",

@@ -57,7 +57,7 @@ const renderUserItem = ({ id, name, email, role, shutOut, lastSignIn }: TeamUser
       ${!shutOut && confirmButton(id, "shut-out", "Block", `Block ${name}, end their sessions, and revoke their tokens`)}
       ${confirmButton(id, "new-password", "New password", `Create a password reset link for ${name}`)}
       ${singleSignOn && confirmButton(id, "single-sign-on", "Single sign-on", `Link ${name} to the next SSO sign-in as ${email}, replacing any existing link and ending its sessions and tokens`)}
-      <a href="/people/${id}/">Data and removal</a>
+      <a href="/people/${id}/">Address, data, and removal</a>
     </div>
   </li>`;
 
@@ -142,8 +142,15 @@ export const renderPeoplePage = (view: PeopleView): Html => {
     ${renderPagination(view)}`;
 };
 
-export const renderUserPage = ({ id, name, email, role, shutOut }: TeamUser, errorMessage?: string): Html =>
-  markup`<h1 dir="auto">${name}</h1>${renderErrorNotice(errorMessage)}
+const renderConfirmationForm = ({ id, email }: TeamUser): Html =>
+  markup`<form method="post" action="/people/${id}/confirmation">
+    <p>This address isn't confirmed, so this account can't lead a track. Invitees type their own address, so ask the
+      person who has ${email} whether this is their account.</p>
+    <button name="email" value="${email}">Confirm that this account belongs to ${email}</button></form>`;
+
+export const renderUserPage = (user: TeamUser, isConfirmed: boolean, errorMessage?: string): Html => {
+  const { id, name, email, role, shutOut } = user;
+  return markup`<h1 dir="auto">${name}</h1>${renderErrorNotice(errorMessage)}
     <p>${email}, ${shutOut ? "blocked" : role}. <a href="/people/${id}/data.json" download="person.json">Download their data</a>.</p>
     <h2>Name and email address</h2>
     <form class="threads-form" method="post" action="/people/${id}/">
@@ -151,6 +158,7 @@ export const renderUserPage = ({ id, name, email, role, shutOut }: TeamUser, err
       <label>Email <input name="email" type="email" required maxlength="254" value="${email}" /></label>
       <button>Save</button>
     </form>
+    ${isConfirmed ? markup`<p>This address is confirmed, so a track can name it as a lead.</p>` : renderConfirmationForm(user)}
     <h2>Remove</h2>
     <p>This deletes the account and all other data about ${name}. It can't be undone. To only revoke access, block them
       in <a href="/people/">the list</a>.</p>
@@ -160,3 +168,4 @@ export const renderUserPage = ({ id, name, email, role, shutOut }: TeamUser, err
         <option value="deleted">delete their text too</option></select></label>
       <details><summary>Remove</summary><button>Permanently remove ${name}</button></details>
     </form>`;
+};

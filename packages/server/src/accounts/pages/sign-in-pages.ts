@@ -10,11 +10,12 @@ import {
   renderInvitationPage,
   renderNewPasswordPage,
   renderResetSentPage,
+  renderReturnPage,
   renderSignInPage,
   signInProblems,
 } from "./account-templates.ts";
 import type { SubmittedFields } from "./account-templates.ts";
-import { linkScript, linkScriptPath } from "./link-script.ts";
+import { linkScript, linkScriptPath, returnPath } from "./link-script.ts";
 import {
   email,
   readForm,
@@ -217,7 +218,8 @@ function newPasswordRoutes(pages: Hono, options: AccountPageOptions): void {
  * SSO starts with a link, because after a form submission, the CSP's `form-action` would block the redirect to the
  * provider.
  */
-function singleSignOnRoutes(pages: Hono, { singleSignOn, getIpAddress }: AccountPageOptions): void {
+function singleSignOnRoutes(pages: Hono, options: AccountPageOptions): void {
+  const { singleSignOn, getIpAddress } = options;
   if (singleSignOn === undefined) return;
   pages.get("/sign-in/oidc/", async (context) => {
     const to = getReturnUrl(context);
@@ -225,5 +227,6 @@ function singleSignOnRoutes(pages: Hono, { singleSignOn, getIpAddress }: Account
     if (start !== undefined) return redirectWithCookies(context, start.headers, start.url);
     return context.redirect(`/sign-in/?error=provider_away&to=${encodeURIComponent(to)}`, 303);
   });
+  pages.get(returnPath, (context) => renderPage(context, options, "Sign in", renderReturnPage(getReturnUrl(context))));
   pages.get("/api/auth/callback/oidc", (context) => singleSignOn.finish(context.req.raw, getIpAddress(context)));
 }

@@ -20,7 +20,7 @@ const restoredNumbersNote = markup`<p>The server was restored from a backup, so 
 export const renderWorkSection = ({ items, keepsNumbers }: SavedWork): Html =>
   markup`<h2 id="your-work">Your work</h2>
     <p>Your course progress, exercise code, checklists, and decisions are saved to your account, so they follow you to
-      other browsers. Other users can't see them. You're using ${Math.ceil(measureWork(items) / 1_000)} kB of ${maxWorkBytes / 1_000_000} MB.</p>
+      other browsers. Other users can't see them, unless you share a track's progress with its lead. You're using ${Math.ceil(measureWork(items) / 1_000)} kB of ${maxWorkBytes / 1_000_000} MB.</p>
     <form method="post" action="/account/numbers">
       ${
         keepsNumbers
