@@ -20,8 +20,14 @@ export function normalizeOutput(guide: string, text: string): string {
   return realTimeGuides.has(guide) ? words.replaceAll(/\d[\d.,]*/g, "0") : words;
 }
 
-/** The playground guide has no command. These rehearse guides start by opening a shell. */
-const guidesWithoutOutput = new Set(["playground", "rehearse-game-day", "rehearse-your-own", "rehearse-your-system"]);
+/** The playground guide has no command. These rehearse guides start by opening a shell, and tracks a browser. */
+const guidesWithoutOutput = new Set([
+  "playground",
+  "rehearse-game-day",
+  "rehearse-your-own",
+  "rehearse-your-system",
+  "tracks",
+]);
 
 /** The first example of every guide that shows a command's output. */
 export const firstExamples: readonly FirstExample[] = globSync(repoPath("docs/guides/*.md"))
