@@ -1,4 +1,5 @@
 /** Saves the reader's work before a sign-out clears the browser, and warns about anything that's left. */
+import { describeBrowserWork } from "../../shared/browser-work.ts";
 import { make, makeButton } from "../../shared/dom.ts";
 import { getParkedKey, listOthersParkedKeys } from "../../shared/parked-work.ts";
 import { listKeys } from "../../shared/storage.ts";
@@ -23,7 +24,11 @@ function describeUnsaved(storage: Storage): readonly string[] {
   const hasDrafts = listKeys(storage).some((key) =>
     key.startsWith(getParkedKey(state.account ?? "", "fieldbook-draft:")),
   );
-  return [...new Set(own), ...(hasDrafts ? ["Unsent comments from an earlier session"] : [])];
+  return [
+    ...new Set(own),
+    ...describeBrowserWork(listKeys(storage)),
+    ...(hasDrafts ? ["Unsent comments from an earlier session"] : []),
+  ];
 }
 
 const listOthersWork = (storage: Storage): readonly string[] =>

@@ -2,6 +2,7 @@
  * Handles a new user in a browser that wasn't cleared, as after an expired session. The previous user's work mustn't
  * reach this account, so its unsaved part is set aside until they return.
  */
+import { isBrowserWork } from "../../shared/browser-work.ts";
 import { listKeys } from "../../shared/storage.ts";
 import { getParkedKey } from "../../shared/parked-work.ts";
 import { lastVisitKey } from "../course/last-visit.ts";
@@ -16,11 +17,12 @@ interface ParkedWork {
 }
 
 function park(storage: Storage, state: SyncState, owner: string): void {
-  const items = listUnsaved(storage, state);
+  const browserKeys = listKeys(storage).filter(isBrowserWork);
+  const items = [...listUnsaved(storage, state), ...browserKeys.map((key) => [key, storage.getItem(key)] as const)];
   const unsaved = new Set(items.map(([key]) => key));
   const known = Object.fromEntries(Object.entries(state.known).filter(([key]) => unsaved.has(key)));
   const editedAt = Object.fromEntries(Object.entries(state.editedAt).filter(([key]) => unsaved.has(key)));
-  for (const key of [...listKeys(storage).filter(isWork), lastVisitKey]) storage.removeItem(key);
+  for (const key of [...listKeys(storage).filter(isWork), ...browserKeys, lastVisitKey]) storage.removeItem(key);
   if (items.length > 0)
     storage.setItem(
       getParkedKey(owner),
