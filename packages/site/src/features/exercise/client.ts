@@ -1,9 +1,9 @@
 /** The only script that an exercise page loads up front. The editor and judge load on first use. */
+import { listOtherVersions } from "../../shared/other-versions.ts";
 import { loadItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
-import { getDraftKey, getLinkPrefix, getSolvedKey } from "./exercise-data.ts";
+import { getDraftKey, getLinkPrefix, getOtherVersionPrefix, getSolvedKey } from "./exercise-data.ts";
 import type { ExerciseEditor } from "./exercise-editor.ts";
-import { listOtherVersions } from "./other-versions.ts";
 
 class FieldbookExercise extends HTMLElement {
   #editor: Promise<ExerciseEditor> | undefined;
@@ -24,7 +24,8 @@ class FieldbookExercise extends HTMLElement {
     openLink();
     const showStored = (): void => {
       getPart(".ex-done").hidden = loadItem(getSolvedKey(this.id)) === undefined;
-      if (loadItem(getDraftKey(this.id)) !== undefined || listOtherVersions(this.id).length > 0) void this.#open();
+      const hasVersions = listOtherVersions(getOtherVersionPrefix(this.id)).length > 0;
+      if (loadItem(getDraftKey(this.id)) !== undefined || hasVersions) void this.#open();
     };
     addEventListener("storage", showStored);
     showStored();

@@ -21,7 +21,7 @@ export interface ExerciseData {
 
 /** The local storage keys for the reader's draft and solved state. */
 export const getDraftKey = (id: string): string => `fieldbook-exercise:${id}`;
-/** Holds code that lost a conflict between two devices. The exercise's ID and a fingerprint follow. */
+/** Holds code that was replaced, or lost a conflict between two devices. The exercise's ID and a fingerprint follow. */
 export const otherVersionsPrefix = "fieldbook-other-version:";
 export const getOtherVersionPrefix = (id: string): string => `${otherVersionsPrefix}${id}:`;
 export const getSolvedKey = (id: string): string => `fieldbook-solved:${id}`;

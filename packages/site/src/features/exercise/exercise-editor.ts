@@ -1,19 +1,21 @@
 import type { Verdict } from "@fieldbook/exercises/course";
 import { make } from "../../shared/dom.ts";
-import { deleteItem, storeItem, loadItem } from "../../shared/storage.ts";
+import { renderOtherVersions } from "../../shared/other-versions.ts";
+import { SavedText } from "../../shared/saved-text.ts";
+import { storeItem } from "../../shared/storage.ts";
 import { maxCodeLength, pack, unpack } from "../../shared/code-link.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { openEditor } from "./editor.ts";
 import type { Editor } from "./editor.ts";
-import { getDraftKey, getLinkPrefix, getSolvedKey } from "./exercise-data.ts";
+import { getDraftKey, getLinkPrefix, getOtherVersionPrefix, getSolvedKey } from "./exercise-data.ts";
 import type { ExerciseData } from "./exercise-data.ts";
-import { keepOtherVersion, renderOtherVersions } from "./other-versions.ts";
 import { findPitfalls } from "./pitfalls.ts";
 import { runIsolated } from "./sandbox.ts";
-import { toScript } from "./to-script.ts";
 import { showVerdict } from "./verdict-view.ts";
 import type { WorkerResponse } from "./worker.ts";
 import { siteUrl } from "../../shared/site-root.ts";
+
+const loadFailure = "The tests didn't load. Check your connection and try again.";
 
 /** One exercise's editor, with its draft, link, and test actions. */
 export class ExerciseEditor {
@@ -22,12 +24,9 @@ export class ExerciseEditor {
   readonly #starterCode: string;
   readonly #editor: Editor;
   readonly #otherVersions = make("div", { class: "ex-other-versions" });
-  /** The stored code that this editor last read or wrote. */
-  #draft: string | undefined;
+  readonly #saved: SavedText;
   #isTesting = false;
-  /** Code from a link doesn't replace the reader's draft until they edit it. */
-  #showsLink = false;
-  /** A link's code, until it's edited. Undo can bring it back after “Back to my code.” */
+  /** The code from a link. Undo can bring it back after “Back to my code,” and it still isn't the reader's own. */
   #linkedCode: string | undefined;
   /** Set during a change that isn't the reader's edit. */
   #isLoading = false;
@@ -40,9 +39,9 @@ export class ExerciseEditor {
     const host = make("div", { class: "ex-editor" });
     code.replaceWith(host);
     root.querySelector<HTMLElement>(".ex-edit")!.hidden = true;
-    this.#draft = loadItem(getDraftKey(this.#data.id));
+    this.#saved = new SavedText(getDraftKey(this.#data.id), getOtherVersionPrefix(this.#data.id));
     this.#editor = openEditor(host, {
-      text: this.#draft ?? this.#starterCode,
+      text: this.#saved.load() ?? this.#starterCode,
       names: this.#data.names,
       onChange: (text) => this.#save(text),
       onTest: () => void this.test(),
@@ -54,26 +53,17 @@ export class ExerciseEditor {
 
   #save(text: string): void {
     if (this.#isLoading) return;
-    const key = getDraftKey(this.#data.id);
-    const isFromLink = this.#showsLink || text === this.#linkedCode;
-    if (!isFromLink || this.#setDraftAside(text)) storeItem(key, text);
-    this.#draft = loadItem(key);
-    if (this.#draft === text) this.#setStatus("", make("span", { "data-save-status": true }, "Saved on this device."));
-    else this.#setStatus("Not saved. This browser’s storage is blocked or full, so copy your code before you leave.");
-  }
-
-  /** Keeps the reader's own code as another version. Returns whether it's now safe to replace. */
-  #setDraftAside(replacement: string): boolean {
-    const own = loadItem(getDraftKey(this.#data.id));
-    if (own !== undefined && own !== replacement && !keepOtherVersion(this.#data.id, own)) return false;
-    this.#linkedCode = undefined;
+    if (text === this.#linkedCode) return this.#showLinkedCode();
+    if (!this.#saved.save(text))
+      return this.#setStatus(
+        "Not saved. This browser’s storage is blocked or full, so copy your code before you leave.",
+      );
     this.#leaveLink();
     this.#showOtherVersions();
-    return true;
+    this.#setStatus("", make("span", { "data-save-status": true }, "Saved on this device."));
   }
 
   #leaveLink(): void {
-    this.#showsLink = false;
     // Otherwise, a reload would show the link's code again.
     if (location.hash.startsWith(getLinkPrefix(this.#data.id)))
       history.replaceState(history.state, "", `#${this.#data.id}`);
@@ -89,36 +79,41 @@ export class ExerciseEditor {
   /** Shows code from another tab or device, so that the next keystroke doesn't overwrite it. */
   #showStored(): void {
     this.#showOtherVersions();
-    const draft = loadItem(getDraftKey(this.#data.id));
-    if (this.#showsLink || draft === this.#draft) return;
-    this.#draft = draft;
-    this.#load(draft ?? this.#starterCode);
+    if (this.#saved.isBorrowed || !this.#saved.hasChanged) return;
+    this.#load(this.#saved.load() ?? this.#starterCode);
     this.#setStatus("Loaded your latest code.");
   }
 
   #showOtherVersions(): void {
-    const swap = (code: string): string => {
-      const current = loadItem(getDraftKey(this.#data.id)) ?? this.#starterCode;
-      this.#leaveLink();
-      this.#editor.replace(code);
-      return current;
-    };
-    this.#otherVersions.replaceChildren(...renderOtherVersions(this.#data.id, swap));
+    const rows = renderOtherVersions(this.#saved.versionsPrefix, {
+      describe: () => "You also have another version of this code, from starting over, a link, or another browser.",
+      swap: (code) => {
+        this.#saved.borrow();
+        this.#load(code);
+        this.#linkedCode = undefined;
+        this.#save(code);
+        this.#editor.focus();
+      },
+    });
+    this.#otherVersions.replaceChildren(...rows);
   }
 
   edit(): void {
     this.#editor.focus();
   }
 
-  /** Restores the starter code, keeping the reader's version in the undo history. */
+  /** Restores the starter code, and keeps the reader's code as another version. */
   startOver(): void {
-    this.#editor.replace(this.#starterCode);
-    // The reader's own code couldn't be set aside.
-    if (this.#showsLink) return;
-    deleteItem(getDraftKey(this.#data.id));
-    this.#draft = undefined;
+    const hasCode = this.#saved.stored !== undefined;
+    if (!this.#saved.startOver())
+      return this.#setStatus("Nothing was changed, because this browser’s storage is too full to keep your code.");
+    this.#load(this.#starterCode);
+    // Undo then replaces the other version instead of duplicating it.
+    if (hasCode) this.#saved.borrow();
+    this.#leaveLink();
+    this.#showOtherVersions();
     this.#result.replaceChildren();
-    this.#setStatus("This is the starter code. To get yours back, press Ctrl+Z in the editor.");
+    this.#setStatus(`This is the starter code.${hasCode ? " To get yours back, press “Swap versions.”" : ""}`);
     this.#editor.focus();
   }
 
@@ -129,13 +124,17 @@ export class ExerciseEditor {
       this.#setStatus("This link is broken, so the editor still has your own code. Ask for the link again.");
       return;
     }
-    this.#showsLink = true;
-    this.#linkedCode = text;
+    // A link to the reader's own code is no different from their code.
+    this.#linkedCode = text === this.#saved.stored ? undefined : text;
     this.#load(text);
+    this.#showLinkedCode();
+  }
+
+  #showLinkedCode(): void {
+    this.#saved.borrow();
     const backButton = make("button", { type: "button" }, "Back to my code");
     backButton.addEventListener("click", () => {
-      this.#draft = loadItem(getDraftKey(this.#data.id));
-      this.#load(this.#draft ?? this.#starterCode);
+      this.#load(this.#saved.load() ?? this.#starterCode);
       this.#leaveLink();
       this.#setStatus("This is your own code.");
     });
@@ -162,12 +161,14 @@ export class ExerciseEditor {
   }
 
   async #judge(text: string): Promise<Verdict> {
-    const { code, names, errorLine } = toScript(text);
-    if (errorLine !== undefined) return { kind: "error", message: "This isn't valid TypeScript", line: errorLine };
+    const compiler = await trackImport(import("./to-script.ts")).catch(() => undefined);
+    if (compiler === undefined) throw new Error(loadFailure);
+    const compiled = compiler.toScript(text);
+    if ("message" in compiled) return { kind: "error", ...compiled };
+    const { code, names } = compiled;
     const script = await fetch(siteUrl(`/exercises/${this.#data.id}.js`)).catch(() => undefined);
-    if (script?.ok !== true) throw new Error("The tests didn't load. Check your connection and try again.");
-    const parameters = [...new Set([...names, "fieldbookRound"])].join(",");
-    const userScript = `globalThis.userCode=(given)=>{"use strict";const{${parameters}}=given;${code}\n};`;
+    if (script?.ok !== true) throw new Error(loadFailure);
+    const userScript = `globalThis.userCode=${code};`;
     const lines = text.split("\n").length;
     let outcome: Extract<WorkerResponse, { kind: "verdict" | "thrown" }> | undefined;
     await runIsolated(`${userScript}\n${await script.text()}\n//# sourceURL=exercise.ts`, { lines, names }, (data) => {
@@ -188,7 +189,8 @@ export class ExerciseEditor {
 
   #show(verdict: Verdict, text: string): void {
     this.#editor.markLine(verdict.kind === "solved" ? undefined : verdict.line);
-    if (verdict.kind === "solved") {
+    // A colleague's solution passes the tests, but the reader hasn't solved anything.
+    if (verdict.kind === "solved" && text !== this.#linkedCode) {
       storeItem(getSolvedKey(this.#data.id), new Date().toISOString());
       this.#root.querySelector<HTMLElement>(".ex-done")!.hidden = false;
     }

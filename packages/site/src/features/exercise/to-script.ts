@@ -1,114 +1,110 @@
 import { typescriptLanguage } from "@codemirror/lang-javascript";
-import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
+import { parse } from "acorn";
+import type { ImportDeclaration, Node, Program } from "acorn";
+import { simple } from "acorn-walk";
+import { transform } from "sucrase";
+import { toScriptError } from "./syntax-error.ts";
+import type { ScriptError } from "./syntax-error.ts";
 
-/**
- * Converts the reader's TypeScript to JavaScript using the editor's syntax tree. Types become spaces, so lines and
- * columns don't change. Each loop counts its iterations, so that an infinite loop becomes an error with a line number.
- */
+/** The reader's code as JavaScript, with every statement on its original line. */
 export interface Script {
+  /** A function expression. Its argument has the exercise's exports, and `fieldbookRound`, which counts loop iterations. */
   readonly code: string;
   /** The names imported from `fieldbook/exercises`. */
   readonly names: readonly string[];
-  /** The line of the first syntax error. */
-  readonly errorLine: number | undefined;
 }
 
 interface Edit {
   readonly from: number;
   readonly to: number;
-  readonly text?: string;
+  readonly text: string;
 }
 
-const typeNodes = new Set([
-  "AmbientDeclaration",
-  "InterfaceDeclaration",
-  "Optional",
-  "Privacy",
-  "TypeAliasDeclaration",
-  "TypeAnnotation",
-  "TypeArgList",
-  "TypeParamList",
-  "TypePredicate",
-  "abstract",
-  "declare",
-  "override",
-  "readonly",
-]);
-const typeStatements = ["type", "InterfaceDeclaration", "TypeAliasDeclaration", "AmbientDeclaration"];
-const loops = new Set(["DoStatement", "ForStatement", "WhileStatement"]);
+/** Valid TypeScript that Sucrase would drop or pass through, by its node in the editor's syntax tree. */
+const unsupported: Readonly<Record<string, string>> = {
+  NamespaceDeclaration: "Exercises don't support namespaces. Use an object instead",
+  Decorator: "Exercises don't support decorators. Call the function directly instead",
+};
 
-export function toScript(text: string): Script {
-  const edits: Edit[] = [];
-  const names: string[] = [];
-  let errorOffset: number | undefined;
+function findUnsupported(text: string): ScriptError | undefined {
+  let error: ScriptError | undefined;
   typescriptLanguage.parser.parse(text).iterate({
-    enter(ref) {
-      const { name, from, to, node } = ref;
-      if (ref.type.isError) errorOffset ??= from;
-      if (isTypeOnly(ref, text)) {
-        edits.push({ from, to });
-        return false;
-      }
-      if (name === "ImportDeclaration") {
-        names.push(...parseImportedNames(text.slice(from, to)));
-        edits.push({ from, to });
-        return false;
-      }
-      if (name === "ExportDeclaration") edits.push({ from, to: from + "export".length });
-      if (name === "BinaryExpression") edits.push(...stripAssertion(node, text));
-      if (loops.has(name)) edits.push(...addLoopCounter(node));
-      return undefined;
+    enter({ name, from }) {
+      const message = unsupported[name];
+      if (message !== undefined) error ??= { message, line: text.slice(0, from).split("\n").length };
+      // A `declare` statement has no effect at run time.
+      return name !== "AmbientDeclaration";
     },
   });
-  const errorLine = errorOffset === undefined ? undefined : text.slice(0, errorOffset).split("\n").length;
-  return { code: applyEdits(text, edits), names, errorLine };
+  return error;
 }
 
-function isTypeOnly({ name, node, from, to }: SyntaxNodeRef, text: string): boolean {
-  if (typeNodes.has(name)) return true;
-  if (name === "LogicOp") {
-    return text.slice(from, to) === "!" && ["PostfixExpression", "PropertyDeclaration"].includes(node.parent!.name);
+/** Compiles the reader's TypeScript. Each loop counts its iterations, so that an infinite one fails with a line number. */
+export function toScript(text: string): Script | ScriptError {
+  const error = findUnsupported(text);
+  if (error !== undefined) return error;
+  let source: string;
+  let program: Program;
+  try {
+    source = transform(text, { transforms: ["typescript"], disableESTransforms: true }).code;
+    program = parse(source, { ecmaVersion: "latest", sourceType: "module" });
+  } catch (thrown) {
+    return toScriptError(thrown);
   }
-  if (name === "PropertyDeclaration") return node.getChild("declare") !== null;
-  if (name === "FunctionDeclaration") return node.getChild("Block") === null;
-  return (
-    (name === "ImportDeclaration" || name === "ExportDeclaration") &&
-    typeStatements.some((child) => node.getChild(child) !== null)
-  );
+  const imports = program.body.flatMap((node) => (node.type === "ImportDeclaration" ? node.specifiers : []));
+  const bindings = imports.map((specifier) => {
+    const name = getImportedName(specifier);
+    return `const ${specifier.local.name}=fieldbookImports${name === undefined ? "" : `[${JSON.stringify(name)}]`};`;
+  });
+  const body = applyEdits(source, [...removeModuleSyntax(program), ...countIterations(program)]);
+  return {
+    code: `(fieldbookImports)=>{"use strict";const{fieldbookRound}=fieldbookImports;${bindings.join("")}${body}\n}`,
+    names: imports.flatMap((specifier) => getImportedName(specifier) ?? []),
+  };
 }
 
-/** Returns the imported values, so "{ exercise, type Read, finish }" gives two names. */
-const parseImportedNames = (statement: string): string[] =>
-  (/\{([^}]*)\}/.exec(statement)?.[1] ?? "")
-    .split(",")
-    .map((part) => part.trim())
-    .filter((part) => part !== "" && !part.startsWith("type "));
-
-/** `value as Type`, `value satisfies Type` */
-function stripAssertion(node: SyntaxNode, text: string): Edit[] {
-  for (let child = node.firstChild; child !== null; child = child.nextSibling) {
-    if (/^(as|satisfies)$/.test(text.slice(child.from, child.to))) return [{ from: child.from, to: node.to }];
-  }
-  return [];
+/** Returns `undefined` for `import * as name`. */
+function getImportedName(specifier: ImportDeclaration["specifiers"][number]): string | undefined {
+  if (specifier.type === "ImportNamespaceSpecifier") return undefined;
+  if (specifier.type === "ImportDefaultSpecifier") return "default";
+  const { imported } = specifier;
+  return imported.type === "Identifier" ? imported.name : String(imported.value);
 }
 
-/** Adds an iteration counter to a loop's body. */
-function addLoopCounter(loop: SyntaxNode): Edit[] {
-  const body = loop.name === "DoStatement" ? loop.firstChild?.nextSibling : loop.lastChild;
-  if (body === null || body === undefined || body.type.isError) return [];
-  if (body.name === "Block") return [{ from: body.from + 1, to: body.from + 1, text: "fieldbookRound();" }];
-  return [
-    { from: body.from, to: body.from, text: "{fieldbookRound();" },
-    { from: body.to, to: body.to, text: "}" },
-  ];
+const removeModuleSyntax = ({ body }: Program): readonly Edit[] =>
+  body.flatMap((node) => {
+    if (!/^(Import|Export)/.test(node.type)) return [];
+    const declaration = "declaration" in node ? node.declaration : undefined;
+    if (!declaration) return [{ from: node.start, to: node.end, text: ";" }];
+    // A default export can be an expression, or a function without a name, which a statement can't start with.
+    const isStatement = node.type === "ExportNamedDeclaration" || ("id" in declaration && Boolean(declaration.id));
+    if (isStatement) return [{ from: node.start, to: declaration.start, text: ";" }];
+    return [
+      { from: node.start, to: node.start + "export default".length, text: ";const fieldbookDefault=" },
+      { from: node.end, to: node.end, text: ";" },
+    ];
+  });
+
+function countIterations(program: Program): readonly Edit[] {
+  const edits: Edit[] = [];
+  const count = ({ body: { start, end } }: { readonly body: Node }): void =>
+    void edits.push({ from: start, to: start, text: "{fieldbookRound();" }, { from: end, to: end, text: "}" });
+  simple(program, {
+    DoWhileStatement: count,
+    ForInStatement: count,
+    ForOfStatement: count,
+    ForStatement: count,
+    WhileStatement: count,
+  });
+  return edits;
 }
 
+/** Keeps the line breaks of any text that it removes. */
 function applyEdits(text: string, edits: readonly Edit[]): string {
   let code = "";
   let offset = 0;
-  for (const { from, to, text: added } of edits.toSorted((a, b) => a.from - b.from)) {
-    if (from < offset) continue;
-    code += text.slice(offset, from) + (added ?? text.slice(from, to).replaceAll(/[^\n\r]/g, " "));
+  for (const { from, to, text: added } of edits.toSorted((a, b) => a.from - b.from || a.to - b.to)) {
+    code += text.slice(offset, from) + added + text.slice(from, to).replaceAll(/[^\n]/g, "");
     offset = to;
   }
   return code + text.slice(offset);
