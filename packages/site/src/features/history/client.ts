@@ -1,9 +1,11 @@
 /** Checks a pasted, opened, or linked history in a worker. Nothing is uploaded. */
 import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
+import { renderOtherVersions } from "../../shared/other-versions.ts";
 import { exampleHistory, exampleTransactions } from "./examples.ts";
 import { buildHistoryFragment, decodeHistoryFragment } from "./history-link.ts";
 import { LanesView } from "./lanes-view.ts";
 import { renderResult } from "./result-html.ts";
+import { describeHistory, parseSavedHistory, savedHistory } from "./saved-history.ts";
 import type { CheckResponse, CheckRequest } from "./worker.ts";
 
 /** The chapter that explains each model. */
@@ -33,6 +35,7 @@ const input = form.querySelector<HTMLInputElement>("input")!;
 const [model, consistency] = [...form.querySelectorAll("select")] as [HTMLSelectElement, HTMLSelectElement];
 const editor = form.querySelector("textarea")!;
 const shareStatus = form.querySelector<HTMLElement>(".history-shared")!;
+const ownButton = form.querySelector<HTMLElement>(".history-own")!;
 let worker: Worker | undefined;
 /** The open file. Typing replaces it. */
 let fileText: string | undefined;
@@ -41,6 +44,37 @@ const buildRequest = (): CheckRequest => ({
   model: model.value,
   consistency: consistency.value,
 });
+
+const showOtherVersions = (): void => {
+  const rows = renderOtherVersions(savedHistory.versionsPrefix, {
+    describe: describeHistory,
+    swap(json) {
+      savedHistory.borrow();
+      showSaved(json);
+      save();
+      editor.focus();
+    },
+  });
+  form.querySelector(".history-versions")!.replaceChildren(...rows);
+  ownButton.hidden = !savedHistory.isBorrowed || savedHistory.stored === undefined;
+};
+const leaveLink = (): void => {
+  // Otherwise, a reload would show the link's history again.
+  if (location.hash.startsWith("#history=")) history.replaceState(null, "", location.pathname + location.search);
+};
+const save = (): void => {
+  const request = buildRequest();
+  leaveLink();
+  // A larger history could fill the storage that the reader's progress needs.
+  const isSaved = request.text.length <= maxEditorLength && savedHistory.save(JSON.stringify(request));
+  if (!isSaved)
+    shareStatus.textContent = "Not saved. The history is over 100 kB, or this browser’s storage is blocked or full.";
+  showOtherVersions();
+};
+const borrow = (): void => {
+  savedHistory.borrow();
+  showOtherVersions();
+};
 
 const showMessage = (message: string): void => {
   const paragraph = document.createElement("p");
@@ -90,7 +124,9 @@ const openFile = (file: File | undefined): void => {
       fileText = text;
       // A large file would make the text box unusable.
       editor.value = text.length > maxEditorLength ? "" : text;
-      return check();
+      savedHistory.borrow();
+      check();
+      return save();
     },
     (error: unknown) =>
       showMessage(
@@ -107,6 +143,16 @@ const load = (text: string): void => {
   closeFile();
   editor.value = text;
   check();
+};
+const showSaved = (json: string | undefined): void => {
+  const request = parseSavedHistory(json);
+  [model.value, consistency.value] = [request.model, request.consistency];
+  load(request.text);
+};
+/** Shows the history from an earlier visit or another tab, or one that a sign-in restored. */
+const showStored = (): void => {
+  if (!savedHistory.isBorrowed && savedHistory.hasChanged) showSaved(savedHistory.load());
+  showOtherVersions();
 };
 const share = async (): Promise<void> => {
   if (buildRequest().text.trim() === "") {
@@ -128,8 +174,14 @@ const share = async (): Promise<void> => {
 };
 const openLink = async (): Promise<void> => {
   const linked = await decodeHistoryFragment(location.hash);
-  if (linked === "damaged") showMessage("This link is incomplete or damaged. Ask for a new one.");
+  if (linked === "damaged") {
+    // The verdict on the reader's own history would look like the link's.
+    worker?.terminate();
+    showMessage("This link is incomplete or damaged. Ask for a new one.");
+  }
   if (typeof linked !== "object") return;
+  if (JSON.stringify(linked) === savedHistory.stored) savedHistory.load();
+  else borrow();
   [model.value, consistency.value] = [linked.model, linked.consistency];
   if (model.selectedIndex >= 0 && consistency.selectedIndex >= 0) load(linked.text);
   else {
@@ -146,18 +198,39 @@ editor.addEventListener("input", () => {
   worker?.terminate();
   result.replaceChildren();
   shareStatus.textContent = "";
+  if (editor.value !== "") return save();
+  // Clearing an example or a link's history deletes nothing of the reader's.
+  if (!savedHistory.isBorrowed) savedHistory.startOver();
+  leaveLink();
+  showOtherVersions();
 });
 input.addEventListener("change", () => openFile(input.files?.[0]));
-for (const select of [model, consistency]) select.addEventListener("change", check);
+for (const select of [model, consistency]) {
+  select.addEventListener("change", () => {
+    check();
+    if (savedHistory.isBorrowed) leaveLink();
+    else if (editor.value !== "") save();
+  });
+}
+ownButton.addEventListener("click", () => {
+  leaveLink();
+  showSaved(savedHistory.load());
+  showOtherVersions();
+  editor.focus();
+});
 form.querySelector(".history-run")!.addEventListener("click", check);
 form.querySelector(".history-share")!.addEventListener("click", () => void share());
 for (const button of form.querySelectorAll<HTMLElement>("[data-example]")) {
   button.addEventListener("click", () => {
     [model.value, consistency.value] = ["", ""];
+    borrow();
+    leaveLink();
     load(button.dataset["example"] === "register" ? exampleHistory : exampleTransactions);
   });
 }
 addEventListener("hashchange", () => void openLink());
+addEventListener("storage", showStored);
+showStored();
 void openLink();
 document.addEventListener("dragover", (event) => event.preventDefault());
 document.addEventListener("drop", (event) => {

@@ -2,9 +2,13 @@ import { timeline } from "@fieldbook/playground";
 import { examples, shopExample } from "./examples.ts";
 import { toLoad } from "./experiment-view.ts";
 import { maxLinkedLength, playgroundUrl, decodeLink, encodeFix } from "./link.ts";
+import { describeDesign, SavedDesign } from "./saved-design.ts";
+import type { Link } from "./link.ts";
 import { Session } from "./session.ts";
 import type { Tab } from "./session.ts";
 import { getElement, render, renderFrame } from "./view.ts";
+import { renderOtherVersions } from "../../shared/other-versions.ts";
+import { hasAccount } from "../../shared/storage.ts";
 import { siteUrl } from "../../shared/site-root.ts";
 import type { SceneName } from "./record-scene.ts";
 
@@ -16,22 +20,83 @@ const yaml = getElement("text") as HTMLTextAreaElement;
 const session: Session = new Session(update, () => renderFrame(session));
 const { editor, experiment, search, closeUp } = session;
 
-/** The fault and text in the address bar. An example needs no link until it changes. */
-let linkedState = `undefined ${shopExample}`;
+const saved = new SavedDesign();
+
+/** The fault and text that were last saved. The opening example needs no link until it changes. */
+let savedState = `undefined ${shopExample}`;
+/** The number of designs being opened. Nothing is saved meanwhile, because the editor may be between two of them. */
+let openingCount = 0;
 let linkTimer: ReturnType<typeof setTimeout> | undefined;
 let typingTimer: ReturnType<typeof setTimeout> | undefined;
 
 function update(): void {
   void closeUp.follow(experiment.recording, session.selected);
   render(session);
-  const state = `${session.fault} ${editor.text}`;
-  if (state === linkedState) return;
-  linkedState = state;
-  clearTimeout(linkTimer);
-  linkTimer = setTimeout(() => void saveLink(), debounceMs);
+  save();
 }
 
-/** Keeps the document in the address bar, so that a reload doesn't lose it. Returns whether it fits. */
+function save(): void {
+  const state = `${session.fault} ${editor.text}`;
+  if (openingCount > 0 || state === savedState) return;
+  savedState = state;
+  getElement("unsaved").hidden = saved.save(editor.text, session.fault);
+  showSaved();
+}
+
+function showSaved(): void {
+  showOtherVersions();
+  clearTimeout(linkTimer);
+  linkTimer = setTimeout(() => void updateAddress(), debounceMs);
+}
+
+/** On a team server, the next user could see this tab's address, so it only holds someone else's link or an example. */
+async function updateAddress(): Promise<void> {
+  if (hasAccount() && editor.text === saved.text.stored) history.replaceState(null, "", location.pathname);
+  else await saveLink();
+}
+
+function showOtherVersions(): void {
+  const rows = renderOtherVersions(saved.text.versionsPrefix, {
+    describe: describeDesign,
+    swap(text) {
+      saved.replace(text);
+      getElement("versions").querySelector("summary")!.focus();
+      void session.replace(text);
+    },
+  });
+  getElement("versions").hidden = rows.length === 0;
+  getElement("version-list").replaceChildren(...rows);
+  getElement("own").hidden = !saved.text.isBorrowed || saved.text.stored === undefined;
+}
+
+/** Opens a link or the stored design, which stores nothing. */
+async function follow(link: Link, load = (): Promise<unknown> => session.follow(link)): Promise<void> {
+  openingCount += 1;
+  saved.open(link);
+  await load();
+  openingCount -= 1;
+  savedState = `${session.fault} ${link.text}`;
+  showSaved();
+  update();
+}
+
+/** Opens a file as a new design, so the one that it replaces is kept as another version. */
+async function openFile(file: File): Promise<void> {
+  openingCount += 1;
+  if (await session.open(file)) saved.replace();
+  openingCount -= 1;
+  update();
+}
+
+/** Shows a design from another tab, or one that a sign-in restored, so that the next edit doesn't replace it. */
+function showStored(): void {
+  const isOwn = !saved.text.isBorrowed && getElement("unsaved").hidden;
+  const own = isOwn && saved.text.hasChanged ? saved.load() : undefined;
+  if (own !== undefined) void follow(own);
+  showOtherVersions();
+}
+
+/** Puts the document in the address bar. Returns whether it fits. */
 async function saveLink(): Promise<boolean> {
   const fits = editor.text.length <= maxLinkedLength;
   const fix = fits && session.applied !== undefined ? await encodeFix(session.applied) : "";
@@ -86,6 +151,10 @@ const actions: Readonly<Record<string, (data: DOMStringMap) => unknown>> = {
   download: () => session.attempt("Not downloaded.", download),
   break: ({ fault }) => session.injectFault(fault === session.fault ? undefined : fault),
   "go-to-line": ({ line: number }) => goToLine(Number(number)),
+  own() {
+    line.focus();
+    return follow(saved.load() ?? { text: shopExample });
+  },
   new() {
     line.focus();
     return session.replace("");
@@ -156,7 +225,7 @@ root.addEventListener("change", ({ target }) => {
   if (id === "pg-fault") void session.injectFault(value || undefined);
   else if (id === "pg-load") void session.change({ kind: "load", load: toLoad(Number(value)) });
   else if (id === "pg-examples" && examples.has(value)) void session.replace(examples.get(value)!);
-  else if (id === "pg-file" && input.files?.[0] !== undefined) void session.open(input.files[0]);
+  else if (id === "pg-file" && input.files?.[0] !== undefined) void openFile(input.files[0]);
   else submitField(input);
   // Otherwise, choosing the same file again wouldn't fire an event.
   if (id === "pg-file") input.value = "";
@@ -168,6 +237,7 @@ root.addEventListener("input", ({ target }) => {
   if (id === "pg-load") getElement("slider").querySelector("span")!.textContent = String(toLoad(Number(value)));
   if (id !== "pg-text") return;
   editor.type(value);
+  save();
   clearTimeout(typingTimer);
   typingTimer = setTimeout(() => void session.attempt("Not checked.", () => editor.settle()), debounceMs);
 });
@@ -205,7 +275,7 @@ for (const type of ["dragover", "drop"] as const) {
     if (event.dataTransfer?.types.includes("Files") !== true) return;
     event.preventDefault();
     const file = event.dataTransfer.files[0];
-    if (type === "drop" && file !== undefined) void session.open(file);
+    if (type === "drop" && file !== undefined) void openFile(file);
   });
 }
 
@@ -215,22 +285,33 @@ const damagedLinkMessage =
 async function followLink(): Promise<void> {
   const link = await decodeLink(location.hash);
   if (link === "damaged") session.notify({ lines: [damagedLinkMessage], isError: true });
-  else if (link !== undefined) await session.follow(link);
+  else if (link !== undefined) await follow(link);
   // A link within the page, such as the skip link, has replaced the document in the address bar.
-  else if (!session.isUntouched) await saveLink();
+  else if (!session.isUntouched) await updateAddress();
 }
 
 async function openPage(): Promise<void> {
   const link = await decodeLink(location.hash);
-  const { text = shopExample, fault, applied } = typeof link === "object" ? link : {};
+  const own = saved.load();
+  const first = typeof link === "object" ? link : own;
+  const { text = shopExample, fault, applied } = first ?? {};
+  const load = async (): Promise<void> => {
+    await session.attempt("The playground didn't start.", () => editor.load(applied?.before ?? text));
+    if (applied !== undefined) await session.follow({ text, fault, applied });
+  };
   session.fault = fault;
   root.dataset["live"] = "true";
-  await session.attempt("The playground didn't start.", () => editor.load(applied?.before ?? text));
-  if (applied !== undefined) await session.follow({ text, fault, applied });
+  await (first === undefined ? load() : follow(first, load));
   if (editor.problems.length > 0) session.tab = "yaml";
   if (link === "damaged")
-    session.notice = { lines: [`${damagedLinkMessage} Here's an example instead.`], isError: true };
+    session.notice = {
+      lines: [`${damagedLinkMessage} Here's ${own === undefined ? "an example" : "your own design"} instead.`],
+      isError: true,
+    };
   update();
+  // The first sync may have restored this user's design while the page was starting.
+  showStored();
+  addEventListener("storage", showStored);
   addEventListener("resize", () => renderFrame(session));
   addEventListener("hashchange", () => void followLink());
 }
