@@ -1,7 +1,6 @@
 /** Plays an on-call drill. The simulation runs in a worker, and this script renders it and handles input. */
 import {
   applyRole,
-  computeImpact,
   formatPostmortem,
   getAttempt,
   isHardMode,
@@ -20,15 +19,17 @@ import { patch } from "../../drawing/dashboard/patch.ts";
 import { storeItem, loadItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { applyCommand } from "./apply-command.ts";
-import { readChallenge, serializeChallenge } from "./challenge.ts";
+import { readChallenge } from "./challenge.ts";
 import type { Challenge } from "./challenge.ts";
 import { adjust, initialControls } from "./controls.ts";
 import type { Controls, CopyResult } from "./controls.ts";
 import { renderDebrief } from "./debrief-view.ts";
-import { getAttemptKey, getPlayedKey } from "./drill-data.ts";
+import { getAttemptKey } from "./drill-data.ts";
 import type { DrillData } from "./drill-data.ts";
 import { formatAnnouncement, renderConsole, renderPaged } from "./drill-view.ts";
+import { decodeFragment, formatFragment } from "./fragment.ts";
 import { renderButton } from "./parts.ts";
+import { SavedRun } from "./saved-run.ts";
 import { storeResult } from "./store-result.ts";
 import { getRoleLink, renderDrillOver } from "./team-view.ts";
 import { TeamWindows } from "./team-windows.ts";
@@ -47,19 +48,6 @@ const cardPadding = 26;
 /** The exclusive upper bound for attempt numbers in links. */
 const maxAttempts = 1_000;
 
-/** Decodes a URL fragment, since some apps encode its commas. A malformed one opens the start of the drill. */
-function decodeFragment(hash: string): string {
-  try {
-    return decodeURIComponent(hash.slice(1));
-  } catch (error) {
-    if (error instanceof URIError) return "";
-    throw error;
-  }
-}
-
-const formatFragment = (challenge: Challenge | undefined, moves: readonly Move[]): string =>
-  [challenge && serializeChallenge(challenge), serializeMoves(moves)].filter(Boolean).join(",");
-
 class Player {
   readonly #root: HTMLElement;
   readonly #data: DrillData;
@@ -67,6 +55,7 @@ class Player {
   readonly #live = document.createElement("p");
   readonly #worker = new Worker(new URL("./worker.ts", import.meta.url), { type: "module" });
   readonly #windows: TeamWindows;
+  readonly #saved: SavedRun;
   /** The player's role in team play. The drill then has only that role's panels. */
   #role: Role | undefined;
   #drill: Drill;
@@ -89,6 +78,7 @@ class Player {
     this.#root = root;
     this.#data = JSON.parse(root.querySelector("script")!.textContent) as DrillData;
     this.#drill = this.#data.drill;
+    this.#saved = new SavedRun(this.#data.id);
     this.#container = root.querySelector<HTMLElement>(".oc-play")!;
     this.#live.className = "oc-visually-hidden";
     this.#live.setAttribute("role", "status");
@@ -106,6 +96,10 @@ class Player {
     this.#container.addEventListener("keydown", ({ key }) => {
       if (key === "Escape") this.#handleCommand(this.#controls.isStatusOpen === true ? "status" : "cancel");
     });
+    this.#container.addEventListener("input", ({ target }) => {
+      if (target instanceof HTMLTextAreaElement) this.#saved.saveNote(target.value);
+    });
+    addEventListener("storage", () => this.#showStored());
     addEventListener("hashchange", () => this.#followFragment());
     new ResizeObserver(() => this.#resize()).observe(root);
   }
@@ -138,6 +132,13 @@ class Player {
     this.#state = undefined;
     this.#play(moves);
     if (this.#role !== undefined && moves.length === 0) this.#windows.join();
+  }
+
+  /** Shows a run or a note that came from another tab or from the reader's account. */
+  #showStored(): void {
+    if (this.#moves.length === 0 && this.#root.dataset["text"] === undefined) this.#drawPaged();
+    const note = this.#container.querySelector("textarea");
+    if (note !== null && note.value !== this.#saved.note) note.value = this.#saved.note;
   }
 
   #loadAttempt(): number {
@@ -195,7 +196,7 @@ class Player {
     this.#setBusy(moves.length > 0);
     if (moves.length === 0) {
       this.#state = undefined;
-      this.#draw(renderPaged(this.#drill, this.#role, true, this.#challenge));
+      this.#drawPaged();
       return this.#send({ likely: [this.#acknowledgment()] });
     }
     if (this.#state === undefined) patch(this.#container, markup`<p class="oc-splash">Loading the console…</p>`);
@@ -233,14 +234,13 @@ class Player {
     const { state } = response;
     // Focus the next question, however the incident response ended.
     if (this.#state !== undefined && state.phase !== this.#state.phase) this.#focus = ["#oc-ask", "#oc-headline"];
-    // A debrief that's opened from a link may be someone else's.
-    if (this.#state !== undefined && state.debrief !== undefined) storeResult(this.#data, this.#moves, state.debrief);
+    // Opening a debrief's link finishes nothing.
+    const hasFinished = this.#state !== undefined && this.#state.debrief === undefined && state.debrief !== undefined;
+    const fragment = this.#role === undefined ? formatFragment(this.#challenge, this.#moves) : undefined;
+    if (hasFinished && this.#saved.counts(fragment)) storeResult(this.#data, this.#moves, state.debrief);
     this.#state = state;
     this.#setBusy(false);
-    if (state.debrief !== undefined) {
-      storeItem(getPlayedKey(this.#data.id), String(computeImpact(state.debrief.actual)));
-      void this.#linkPlayground();
-    }
+    if (state.debrief !== undefined) void this.#linkPlayground();
     this.#redraw();
     this.#live.textContent = state.phase === "working" ? formatAnnouncement(this.#view(state)) : "";
   }
@@ -274,7 +274,7 @@ class Player {
     if (this.#state === undefined || this.#pendingRequests > 0 || this.#root.dataset["text"] !== undefined) return;
     const { phase } = this.#state;
     const view = this.#view(this.#state);
-    if (phase === "paged") return this.#draw(renderPaged(this.#drill, this.#role, true, this.#challenge));
+    if (phase === "paged") return this.#drawPaged();
     if (phase !== "working" && !isDecisionMaker(this.#role)) return this.#draw(renderDrillOver());
     if (phase !== "debrief") return this.#draw(renderConsole(view));
     const next = document.querySelector<HTMLAnchorElement>('.step-end [rel="next"]')?.href;
@@ -282,8 +282,17 @@ class Player {
     this.#draw(renderDebrief(this.#data, fullView, { scores: this.#scores, next, playground: this.#playground?.url }));
   }
 
+  #drawPaged(): void {
+    const { fragment, isUnfinished } = this.#saved;
+    const saved = fragment === undefined || this.#role !== undefined ? undefined : { isUnfinished };
+    this.#draw(renderPaged(this.#drill, this.#role, true, this.#challenge, saved));
+  }
+
   #draw(content: Markup): void {
+    const previousNote = this.#container.querySelector("textarea");
     patch(this.#container, content);
+    const note = this.#container.querySelector("textarea");
+    if (note !== null && note !== previousNote) note.value = this.#saved.note;
     const candidates = this.#focus.flatMap((selector) => this.#container.querySelector<HTMLElement>(selector) ?? []);
     this.#focus = [];
     candidates[0]?.focus();
@@ -299,6 +308,9 @@ class Player {
     const [, name = "", value = ""] = /^([^.]*)\.?(.*)$/s.exec(command)!;
     if (name === "copy") return void this.#copyPostmortem();
     if (name === "share") return void this.#copyChallenge(value);
+    if (name === "resume") return location.replace(`#${this.#saved.fragment ?? ""}`);
+    const replacesRun = name === "phone" && this.#role === undefined && this.#saved.isUnfinished;
+    if (replacesRun && !confirm("Start a new run? This deletes your unfinished run of this drill.")) return;
     if (name === "print") return print();
     const adjusted = adjust(pickDrill(this.#drill, this.#moves), this.#controls, name, value);
     if (adjusted === undefined) return this.#move(name, value);
@@ -336,6 +348,9 @@ class Player {
     }
     if (name === "phone" && this.#role === undefined) {
       storeItem(getAttemptKey(this.#data.id), String((this.#nextAttempt + 1) % maxAttempts));
+      this.#saved.start(formatFragment(this.#challenge, moves));
+    } else if (name !== "again" && this.#role === undefined) {
+      this.#saved.advance(formatFragment(this.#challenge, this.#moves), formatFragment(this.#challenge, moves));
     }
     this.#play(moves);
     if (this.#role !== undefined) this.#windows.postUpdate(this.#teamMoves());

@@ -19,7 +19,10 @@ export const getAttemptKey = (id: string): string => `fieldbook-drill-attempt:${
 /** Returns the local storage key for a `DrillResult`. */
 export const getResultKey = (id: string): string => `fieldbook-drill-result:${id}`;
 
-/** The reader's latest run, for the end of its unit. */
+/** Returns the local storage key for the URL fragment of the latest run. It's synced and reset along with the result. */
+export const getRunKey = (id: string): string => `${getResultKey(id)}:run`;
+
+/** The reader's latest finished run, for the end of its unit. */
 export interface DrillResult {
   readonly headline: string;
   readonly won: boolean;

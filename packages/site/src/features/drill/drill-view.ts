@@ -16,8 +16,23 @@ import { isDecisionMaker, getScope } from "./view-state.ts";
 import type { Scope, ViewState } from "./view-state.ts";
 
 /** Renders the pager alert. `isReady` is false in the static HTML, before the script has loaded. */
-export function renderPaged(drill: Drill, role: Role | undefined, isReady = true, challenge?: Challenge): Markup {
+export function renderPaged(
+  drill: Drill,
+  role: Role | undefined,
+  isReady = true,
+  challenge?: Challenge,
+  saved?: { readonly isUnfinished: boolean },
+): Markup {
   const disabled = !isReady && " disabled";
+  const isResuming = saved?.isUnfinished === true && challenge === undefined;
+  const resume =
+    saved &&
+    renderButton("resume", saved.isUnfinished ? "Resume your run" : "Open your last debrief", isResuming && primary);
+  const start = renderButton(
+    challenge?.hard === true ? "phone.hard" : "phone",
+    "Acknowledge",
+    markup`${!isResuming && primary}${disabled}`,
+  );
   // A challenge is only comparable in the same mode.
   const hardMode =
     challenge === undefined &&
@@ -29,7 +44,7 @@ export function renderPaged(drill: Drill, role: Role | undefined, isReady = true
 <div class="oc-pager"><p class="oc-muted">You've been paged</p><p class="oc-pager-text" id="oc-headline" tabindex="-1">${drill.name}</p></div>
 <p>You're on call until ${formatClock(drill, drill.ends)}. The clock only moves when you act or wait, so take your time ${drill.leads ? "deciding" : "reading the dashboards"}.</p>
 ${challenge && markup`<p><strong>${describeChallenge(drill, challenge)}</strong></p>`}
-<p class="oc-buttons">${renderButton(challenge?.hard === true ? "phone.hard" : "phone", "Acknowledge", markup`${primary}${disabled}`)}${alternatives}</p>${hardMode}</div>`;
+<p class="oc-buttons">${isResuming ? [resume, start] : [start, resume]}${alternatives}</p>${hardMode}</div>`;
 }
 
 const getErrorRate = ({ drill, state }: ViewState): number =>

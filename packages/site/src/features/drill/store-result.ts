@@ -2,7 +2,7 @@ import { computeImpact, getAttempt, getImpactName, isHardMode, serializeMoves } 
 import type { Debrief, Move } from "@fieldbook/drills";
 import { storeItem } from "../../shared/storage.ts";
 import { serializeChallenge } from "./challenge.ts";
-import { getResultKey } from "./drill-data.ts";
+import { getPlayedKey, getResultKey } from "./drill-data.ts";
 import type { DrillData, DrillResult } from "./drill-data.ts";
 import { formatCount } from "./format.ts";
 import { listFailureRates } from "./thumbnail.ts";
@@ -22,4 +22,5 @@ export function storeResult(
     challenge: serializeChallenge({ impact, attempt: getAttempt(moves), hard: isHardMode(moves) }),
   };
   storeItem(getResultKey(id), JSON.stringify(result));
+  storeItem(getPlayedKey(id), String(impact));
 }

@@ -1,0 +1,17 @@
+import { serializeMoves } from "@fieldbook/drills";
+import type { Move } from "@fieldbook/drills";
+import { serializeChallenge } from "./challenge.ts";
+import type { Challenge } from "./challenge.ts";
+
+/** Decodes a URL fragment, since some apps encode its commas. A malformed one opens the start of the drill. */
+export function decodeFragment(hash: string): string {
+  try {
+    return decodeURIComponent(hash.slice(1));
+  } catch (error) {
+    if (error instanceof URIError) return "";
+    throw error;
+  }
+}
+
+export const formatFragment = (challenge: Challenge | undefined, moves: readonly Move[]): string =>
+  [challenge && serializeChallenge(challenge), serializeMoves(moves)].filter(Boolean).join(",");
