@@ -47,7 +47,7 @@ describe.skipIf(whyNoChromium !== undefined)(`Finding the cause ${whyNoChromium 
       await card.getByRole("button", { name: "Respond" }).click();
       await card.getByLabel("A customer").selectOption(customer);
       await card.getByRole("button", { name: "Block" }).click();
-      await card.getByText("Fixed by 9:18, on your first try.").waitFor();
+      await card.getByText("Fixed by 9:18, on the first try.").waitFor();
       await card.getByRole("button", { name: "Next investigation" }).click();
       await card.getByText("Investigation 4 of 40").waitFor();
       expect(await card.getByRole("button", { name: "Read on" }).count()).toBe(0);

@@ -69,7 +69,8 @@ describe.skipIf(whyNoChromium !== undefined)(`a stage ${whyNoChromium ?? ""}`.tr
       await page.getByRole("button", { name: "Challenge a colleague" }).click();
       await expect
         .poll(() => page.evaluate("navigator.clipboard.readText()"))
-        .toMatch(/4 goals in \d+ .*\/#stage-break-it$/);
+        .toMatch(/4 goals in \d+ .*\/\?scene=stage-break-it#stage-break-it$/);
+      page.once("dialog", (dialog) => void dialog.accept());
       await page.getByRole("button", { name: "Start over" }).click();
       expect(await page.locator("[data-won], .stage .challenge").count()).toBe(0);
     });

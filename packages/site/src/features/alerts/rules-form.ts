@@ -48,10 +48,10 @@ class ServiceRulesElement extends HTMLElement {
     const copyStatus = this.querySelector(".code-copied");
     const render = (isEdit = true): void => {
       copyStatus?.replaceChildren();
+      if (isEdit) this.#save(service);
       try {
         code.textContent = buildServiceRules(service as unknown as ServiceInput);
         problem.textContent = "";
-        if (isEdit) this.#save(service);
       } catch (error) {
         // The previous rules no longer match the fields.
         code.textContent = "";

@@ -1,6 +1,6 @@
 import type { Slider } from "@fieldbook/lab/internal";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { storeItem } from "../../shared/storage.ts";
+import { loadItem, storeItem } from "../../shared/storage.ts";
 import { formatValue, onSlide, showValues } from "../scene/slider.ts";
 import type { FieldbookStep } from "../stage/step-element.ts";
 import { restEvent } from "../stage/step-events.ts";
@@ -20,6 +20,8 @@ class FieldbookGuess extends HTMLElement {
     const details = this.querySelector("details")!;
     const status = this.querySelector(".guess-status")!;
     const step = hasStep ? (this.nextElementSibling as FieldbookStep) : undefined;
+    const key = getGuessKey(this.id.slice("guess-".length));
+    input.value = loadItem(key) ?? input.value;
     let guessed: number | undefined;
     const showSlider = (): void => showValues(this, [slider], { [slider.parameter]: input.valueAsNumber });
     const reveal = (): void => {
@@ -37,7 +39,7 @@ class FieldbookGuess extends HTMLElement {
     details.addEventListener("toggle", reveal);
     this.querySelector(".guess-check")!.addEventListener("click", () => {
       // Later tries still run, but the first one is the guess.
-      if (guessed === undefined && !details.open) storeItem(getGuessKey(this.id.slice("guess-".length)), input.value);
+      if (guessed === undefined && !details.open) storeItem(key, input.value);
       guessed ??= input.valueAsNumber;
       if (step === undefined || details.open) reveal();
       else status.textContent = uiText.guess.running;

@@ -80,7 +80,7 @@ export function describeOutcome({ outcomes, now, isFixed }: Snapshot): Content {
   const last = outcomes.at(-1);
   if (last === undefined) return "It's 9:15. Whatever you choose runs for three more minutes.";
   const misses = outcomes.filter(({ kind }) => kind !== "record").length - 1;
-  if (isFixed) return `Fixed by ${formatClock(now)}, ${misses === 0 ? "on your first try" : `on try ${misses + 1}`}.`;
+  if (isFixed) return `Fixed by ${formatClock(now)}, ${misses === 0 ? "on the first try" : `on try ${misses + 1}`}.`;
   if (outcomes.length === maxResponses) return `It's ${formatClock(now)}, and you're out of time. Undo, or start over.`;
   if (last.kind === "record")
     return markup`Events since ${formatClock(now - secondsPerResponse)} have a <b>${last.target}</b> field. Look for it under Compare.`;

@@ -13,6 +13,8 @@ const firstStart = "start:3";
 const read = (moves: Moves): Session | undefined =>
   readSession(moves, getMixedIncident, () => ({ kind: "everything" }));
 
+const getProblemId = ({ query }: Session): string => `incident-${query.incident.seed}`;
+
 const files = ["events.csv", "traces.json"] as const;
 
 function attachDownloads(source: SnapshotSource, picture: HTMLElement, controls: CardControls): void {
@@ -44,6 +46,10 @@ export const createUnguidedCard = (source: SnapshotSource): Card => ({
   still: [],
   isUnexplained: true,
   solveFrom: (moves) => solveSession(read(moves) ?? read([firstStart])!),
+  findProblem(moves) {
+    const session = read(moves);
+    return session && { id: getProblemId(session), start: session.setup };
+  },
   attach: (picture, controls) => attachDownloads(source, picture, controls),
   async load(moves) {
     const session = read(moves);
@@ -62,7 +68,6 @@ export const createUnguidedCard = (source: SnapshotSource): Card => ({
       (file) => markup` <button type="button" class="scene-link" data-download="${file}">${file}</button>`,
     );
     const actions = markup`<button type="button" class="card-button${view.isSolved && " card-primary"}" data-jump="start:${next}">Next investigation</button><span class="hunt-downloads">Download${downloads}</span>`;
-    const { incident, responses } = session.query;
-    return { ...view, actions, result: { id: `incident-${incident.seed}`, value: String(responses.length) } };
+    return { ...view, actions, result: { id: getProblemId(session), value: String(session.query.responses.length) } };
   },
 });

@@ -11,8 +11,8 @@ export interface Position extends Settings {
 type LinkData = Pick<SceneData, "id" | "runs" | "sliders">;
 
 /** Returns the query parameters for a time and the moved sliders. Scenes and stages share them. */
-export const encodeMoment = (changes: AnyValues, time: number): Record<string, string> => ({
-  t: String(Number(time.toPrecision(9))),
+export const encodeMoment = (changes: AnyValues, time: number | undefined): Record<string, string> => ({
+  ...(time !== undefined && { t: String(Number(time.toPrecision(9))) }),
   ...Object.fromEntries(Object.entries(changes).map(([name, value]) => [`set.${name}`, String(value)])),
 });
 
@@ -30,7 +30,7 @@ export function parseMoment(query: URLSearchParams, sliders: SceneData["sliders"
   return { changes: Object.fromEntries(changes), time: readNumber("t") };
 }
 
-export function buildMomentLink(base: string, data: LinkData, { run, changes, time = 0 }: Position): string {
+export function buildMomentLink(base: string, data: LinkData, { run, changes, time }: Position): string {
   const step = run === getHealthyRun(data) ? "watch" : run === 0 ? "why" : "fix";
   const url = new URL(base);
   url.search = new URLSearchParams({

@@ -1,5 +1,6 @@
 import { emphasize } from "../../drawing/scene/draw.ts";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
+import { SavedSettings } from "../../shared/saved-settings.ts";
 import { onCopyLink } from "./copy-link.ts";
 import { checkGoal, showGoalStatus } from "./goal.ts";
 import { buildMomentLink, parseMomentLink } from "./moment-link.ts";
@@ -38,22 +39,26 @@ export class Player {
 
   start(): void {
     const data = this.#data;
-    onSlide(this.#root, (name, value) => this.#change(moveSlider(data, this.#settings, name, value), "still"));
+    const saved = new SavedSettings("scene", data.id);
+    const adjust = (settings: Settings, cue: Cue): void => {
+      this.#change(settings, cue);
+      const isDefault = settings.run === 0 && isScripted(data, settings);
+      saved.save(isDefault ? undefined : buildMomentLink(location.href, data, settings));
+    };
+    onSlide(this.#root, (name, value) => adjust(moveSlider(data, this.#settings, name, value), "still"));
     for (const radio of this.#root.querySelectorAll<HTMLInputElement>("[type=radio]")) {
-      radio.addEventListener("change", () =>
-        this.#change(chooseRun(data, this.#settings, Number(radio.value)), "play"),
-      );
+      radio.addEventListener("change", () => adjust(chooseRun(data, this.#settings, Number(radio.value)), "play"));
     }
     const actions = {
-      reset: () => this.#change({ run: 0, changes: {} }, "still"),
-      healthy: () => this.#change({ run: this.#isHealthy ? 0 : getHealthyRun(data), changes: {} }, "play"),
+      reset: () => adjust({ run: 0, changes: {} }, "still"),
+      healthy: () => adjust({ run: this.#isHealthy ? 0 : getHealthyRun(data), changes: {} }, "play"),
     };
     for (const [name, act] of Object.entries(actions))
       this.#find(`[data-action=${name}]`).addEventListener("click", act);
     onCopyLink(this.#root, () =>
       buildMomentLink(location.href, data, { ...this.#settings, time: this.#transport.time }),
     );
-    const linked = parseMomentLink(location.href, data);
+    const linked = parseMomentLink(saved.load(), data);
     this.#change(linked ?? this.#settings, linked === undefined ? "play" : (linked.time ?? "still"));
   }
 

@@ -23,6 +23,7 @@ export const splitMoves = (text: string): Moves =>
     .filter((move) => move !== "" && move.length <= maxMoveLength);
 
 const parameterPrefix = "moves.";
+const resumePrefix = "resume.";
 
 /**
  * Builds a link to a card.
@@ -31,7 +32,9 @@ const parameterPrefix = "moves.";
  */
 export function buildCardLink(base: string, id: string, moves: Readonly<Record<string, Moves>>): string {
   const url = new URL(base);
-  const others = [...url.searchParams].filter(([name]) => !name.startsWith(parameterPrefix));
+  const others = [...url.searchParams].filter(
+    ([name]) => ![parameterPrefix, resumePrefix].some((prefix) => name.startsWith(prefix)),
+  );
   const own = Object.entries(moves).map(([card, list]) => [parameterPrefix + card, joinMoves(list)]);
   // Both characters are legal in a query, and a link is easier to read with them.
   url.search = new URLSearchParams([...others, ...own]).toString().replaceAll("%7E", "~").replaceAll("%3A", ":");
@@ -39,15 +42,25 @@ export function buildCardLink(base: string, id: string, moves: Readonly<Record<s
   return url.href;
 }
 
-/** Returns the moves that a URL has for a card, if it has any. */
-export function parseCardLink(href: string, id: string): Moves | undefined {
-  const text = new URL(href).searchParams.get(parameterPrefix + id);
+/** Builds the query and fragment of a link to one of a card's problems, which continues the reader's own moves on it. */
+export const buildResumeLink = (id: string, start: Moves): string =>
+  `?${resumePrefix}${id}=${joinMoves(start)}#${getCardAnchor(id)}`;
+
+function readMoves(href: string, parameter: string): Moves | undefined {
+  const text = new URL(href).searchParams.get(parameter);
   return text === null ? undefined : splitMoves(text);
 }
+
+/** Returns the moves that a URL has for a card, if it has any. */
+export const parseCardLink = (href: string, id: string): Moves | undefined => readMoves(href, parameterPrefix + id);
+
+/** Returns the start of the problem that a URL resumes, if there is one. */
+export const parseResumeLink = (href: string, id: string): Moves | undefined => readMoves(href, resumePrefix + id);
 
 /** Replaces one card's moves in a URL. */
 export function setLinkMoves(href: string, id: string, moves: Moves): string {
   const url = new URL(href);
+  url.searchParams.delete(resumePrefix + id);
   url.searchParams.set(parameterPrefix + id, joinMoves(moves));
   return url.href;
 }

@@ -64,11 +64,11 @@ export class CardPlayer implements CardControls {
     void this.#draw();
   }
 
-  replay(moves: Moves): void {
-    if (prefersStill()) return this.jump(moves);
+  /** @param isAnswer Whether the moves are the card's solution, and not the reader's. */
+  replay(moves: Moves, isAnswer = false): void {
     this.#interrupt();
-    this.#session.replace(moves);
-    void this.#playThrough(moves);
+    this.#session.replace(moves, isAnswer);
+    void (prefersStill() ? this.#draw() : this.#playThrough(moves));
   }
 
   undo(): void {
@@ -114,7 +114,8 @@ export class CardPlayer implements CardControls {
   #adoptShownMoves(): void {
     const shown = this.moves;
     this.#interrupt();
-    if (shown !== this.#session.moves) this.#session.replace(shown);
+    if (shown !== this.#session.moves)
+      this.#session.replace(shown, this.#showsAnswer && this.#card.still === undefined);
   }
 
   async #playThrough(moves: Moves): Promise<void> {
@@ -175,7 +176,7 @@ export class CardPlayer implements CardControls {
     this.#root.toggleAttribute("data-solved", isSolved);
     this.#root.toggleAttribute("data-earned", isEarned);
     this.#root.toggleAttribute("data-answer", this.#showsAnswer);
-    const verdict = isEarned && !this.#showsAnswer ? text.solved : text.answer;
+    const verdict = isEarned && !this.#showsAnswer && !this.#session.isBorrowed ? text.solved : text.answer;
     const hasVerdict = isUngraded !== true && (isSolved || this.#showsAnswer);
     const lead = hasVerdict && markup`<b class="card-verdict">${verdict}</b> `;
     const hint = this.#hint && markup`<p class="card-hint"><b>${text.hint}:</b> ${this.#hint.text}</p>`;
@@ -202,7 +203,9 @@ export class CardPlayer implements CardControls {
   #enableTools(): void {
     const find = (action: string): HTMLElement => this.#root.querySelector(`[data-card-action="${action}"]`)!;
     find("undo").ariaDisabled = String(!this.#session.canUndo);
-    find("reset").ariaDisabled = String(this.moves.length === 0);
+    find("reset").ariaDisabled = String(
+      this.moves.length === (this.#card.findProblem?.(this.moves)?.start.length ?? 0),
+    );
     find("reset").textContent = this.#showsAnswer ? text.tryIt : uiText.stage.startOver;
     find("link").textContent = text.copyLink;
     find("challenge").textContent = text.challenge;

@@ -1,7 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
-import { getMovesKey } from "./card-link.ts";
+import { createMemoryStorage, readAll } from "../../shared/memory-storage.fixture.ts";
+import { getCardSolvedKey, getMovesKey } from "./card-link.ts";
 import { CardSession } from "./card-session.ts";
+import type { Moves } from "./card.ts";
 
 afterEach(() => void vi.unstubAllGlobals().useRealTimers());
 
@@ -22,4 +23,48 @@ it.each([
   vi.runAllTimers();
   expect(localStorage.getItem(getMovesKey("p"))).toBe(stored);
   expect(["p", "q"].map((id) => new CardSession(id, location.href).moves)).toEqual([["a", "b", "c"], ["z"]]);
+});
+
+const page = "https://example.org/";
+
+function stubBrowser(entries: Readonly<Record<string, string>>): Storage {
+  const localStorage = createMemoryStorage(entries);
+  vi.stubGlobal("localStorage", localStorage)
+    .stubGlobal("dispatchEvent", () => true)
+    .useFakeTimers();
+  return localStorage;
+}
+
+const findProblem = ([start]: Moves) => (start === undefined ? undefined : { id: `problem-${start}`, start: [start] });
+
+it("keeps each problem's moves, including those that were only stored for the card", () => {
+  stubBrowser({ [getMovesKey("p")]: "1~a~b" });
+  const open = (query: string) => new CardSession("p", page + query, findProblem);
+  expect(open("?resume.p=1").moves).toEqual(["1", "a", "b"]);
+  open("?resume.p=2").add("c");
+  expect(["?resume.p=1", "?resume.p=2", "", "?moves.p=1"].map((query) => open(query).moves)).toEqual([
+    ["1", "a", "b"],
+    ["2", "c"],
+    ["2", "c"],
+    ["1"],
+  ]);
+});
+
+it("keeps the reader's result when they finish someone else's link", () => {
+  const own = { [getCardSolvedKey("p")]: "mine" };
+  const storage = stubBrowser(own);
+  const session = new CardSession("p", `${page}?moves.p=a`);
+  expect(session.isBorrowed).toBe(true);
+  session.add("b");
+  session.markSolved({ id: "p", value: "a~b" });
+  expect(readAll(storage)).toEqual(own);
+});
+
+it("remembers Show me after a reload, and can still undo it", () => {
+  stubBrowser({ [getMovesKey("p")]: "mine" });
+  new CardSession("p", page).replace(["answer"], true);
+  const session = new CardSession("p", page);
+  expect(session.isBorrowed).toBe(true);
+  session.undo();
+  expect([session.moves, session.isBorrowed]).toEqual([["mine"], false]);
 });

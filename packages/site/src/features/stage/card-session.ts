@@ -1,42 +1,45 @@
-import { deleteItem, loadItem, storeItem } from "../../shared/storage.ts";
-import {
-  getCardSolvedKey,
-  getMovesKey,
-  joinMoves,
-  maxMoves,
-  parseCardLink,
-  setLinkMoves,
-  splitMoves,
-} from "./card-link.ts";
-import type { CardView, Moves } from "./card.ts";
+import { loadItem, storeItem } from "../../shared/storage.ts";
+import { getCardSolvedKey, joinMoves, maxMoves, parseCardLink, parseResumeLink, setLinkMoves } from "./card-link.ts";
+import { CardStore } from "./card-store.ts";
+import type { Replacement } from "./card-store.ts";
+import type { Card, CardView, Moves } from "./card.ts";
 
 const urlDelayMs = 200;
 
 /**
  * The reader's moves on one card. A link's moves are shown first, and changes to them go in the page's URL. They're only
- * stored too if the reader has no moves that they would replace.
+ * stored too if the reader has no moves or result that they would replace.
  */
 export class CardSession {
   readonly #id: string;
+  readonly #store: CardStore;
   #moves: Moves;
   #isTouched: boolean;
-  #wasSolved: boolean;
   readonly #hasLink: boolean;
+  /** Whether the moves are a link's, or build on a link's, and aren't being stored. */
   #showsLink: boolean;
+  /** The problems that were solved on this page, in case storage is blocked. */
+  readonly #solved = new Set<string>();
+  /** The joined moves of a link that the reader hasn't changed yet. */
+  #untouchedLink: string | undefined;
   #urlTimer: ReturnType<typeof setTimeout> | undefined;
-  /** The lists that a jump or a replay replaced, so that Undo can bring the reader's own moves back. */
-  readonly #replaced: { readonly before: Moves; readonly after: string }[] = [];
-
+  readonly #replaced: Replacement[] = [];
   readonly #listeners: (() => void)[] = [];
 
-  constructor(id: string, href: string) {
-    const linked = parseCardLink(href, id);
+  constructor(id: string, href: string, findProblem?: Card["findProblem"]) {
+    const [linked, resumed] = [parseCardLink(href, id), parseResumeLink(href, id)];
+    const store = new CardStore(id, findProblem);
     this.#id = id;
-    this.#hasLink = linked !== undefined;
-    this.#showsLink = linked !== undefined && joinMoves(linked) !== loadItem(getMovesKey(id));
-    this.#moves = linked ?? splitMoves(loadItem(getMovesKey(id)) ?? "");
+    this.#store = store;
+    this.#hasLink = (linked ?? resumed) !== undefined;
+    this.#showsLink = linked !== undefined && joinMoves(linked) !== joinMoves(store.loadOwn(linked));
+    this.#moves = linked ?? (resumed === undefined ? store.loadLatest() : store.resume(resumed));
     this.#isTouched = this.#moves.length > 0;
-    this.#wasSolved = loadItem(getCardSolvedKey(id)) !== undefined;
+    // The end of a unit links to the reader's own win.
+    const isOwnWin = loadItem(getCardSolvedKey(id)) === joinMoves(this.#moves);
+    if (this.#showsLink && !isOwnWin) this.#untouchedLink = joinMoves(this.#moves);
+    const replacement = this.#showsLink ? undefined : store.loadReplacement();
+    if (replacement !== undefined) this.#replaced.push(replacement);
   }
 
   get moves(): Moves {
@@ -48,9 +51,15 @@ export class CardSession {
     return this.#isTouched;
   }
 
-  /** Whether the reader has ever solved the card with a move of their own. */
+  /** Whether the reader has ever solved the card, or its problem on screen, with a move of their own. */
   get wasSolved(): boolean {
-    return this.#wasSolved;
+    return this.#solved.has(this.#store.getProblemId(this.#moves)) || this.#store.isSolved(this.#moves);
+  }
+
+  /** Whether the moves came from "Show me" or from someone else's link, so they aren't the reader's solution. */
+  get isBorrowed(): boolean {
+    const [last, joined] = [this.#replaced.at(-1), joinMoves(this.#moves)];
+    return joined === this.#untouchedLink || (last?.isAnswer === true && `${joined}~`.startsWith(`${last.after}~`));
   }
 
   get canUndo(): boolean {
@@ -59,9 +68,11 @@ export class CardSession {
 
   /** Loads moves from another tab or device, so that the next move doesn't overwrite them. Returns whether any came. */
   reload(): boolean {
-    this.#wasSolved ||= loadItem(getCardSolvedKey(this.#id)) !== undefined;
-    const stored = splitMoves(loadItem(getMovesKey(this.#id)) ?? "");
-    if (this.#showsLink || joinMoves(stored) === joinMoves(this.#moves)) return false;
+    const hasProblem = this.#store.getProblemId(this.#moves) !== this.#id;
+    // Another tab may be on another problem, which mustn't replace this one.
+    const stored = hasProblem ? this.#store.loadOwn(this.#moves) : this.#store.loadLatest();
+    if (this.#showsLink || (hasProblem && stored.length === 0) || joinMoves(stored) === joinMoves(this.#moves))
+      return false;
     this.#moves = stored;
     this.#isTouched = true;
     for (const listener of this.#listeners) listener();
@@ -72,19 +83,23 @@ export class CardSession {
   add(move: string, replaces?: string): boolean {
     const isReplacing = replaces !== undefined && this.#moves.at(-1)?.startsWith(replaces) === true;
     if (!isReplacing && this.#moves.length >= maxMoves) return false;
-    this.#set([...(isReplacing ? this.#moves.slice(0, -1) : this.#moves), move]);
+    this.#set(this.#resumeIfNew([...(isReplacing ? this.#moves.slice(0, -1) : this.#moves), move]));
     return true;
   }
 
-  replace(moves: Moves): void {
+  replace(requested: Moves, isAnswer = false): void {
+    const moves = this.#resumeIfNew(requested);
     const after = joinMoves(moves);
-    if (after !== joinMoves(this.#moves)) this.#replaced.push({ before: this.#moves, after });
+    if (after !== joinMoves(this.#moves)) this.#replaced.push({ before: this.#moves, after, isAnswer });
     this.#set(moves);
   }
 
   undo(): void {
     const isReplacement = this.#replaced.at(-1)?.after === joinMoves(this.#moves);
-    this.#set(isReplacement ? this.#replaced.pop()!.before : this.#moves.slice(0, -1));
+    const moves = isReplacement ? this.#replaced.pop()!.before : this.#moves.slice(0, -1);
+    // The moves from before a switch to another problem may be a link's, so the reader's own come first.
+    const own = this.#isOtherProblem(moves) ? this.#store.loadOwn(moves) : [];
+    this.#set(own.length > 0 ? own : moves);
   }
 
   onChange(listener: () => void): void {
@@ -96,19 +111,30 @@ export class CardSession {
   }
 
   markSolved(result?: CardView["result"]): void {
-    this.#wasSolved = true;
+    const keepsResult = this.#showsLink && this.#store.isSolved(this.#moves);
+    this.#solved.add(this.#store.getProblemId(this.#moves));
+    if (keepsResult) return;
     if (result?.id !== this.#id) storeItem(getCardSolvedKey(this.#id), "1");
     if (result !== undefined) storeItem(getCardSolvedKey(result.id), result.value);
   }
 
+  #isOtherProblem(moves: Moves): boolean {
+    return this.#store.getProblemId(moves) !== this.#store.getProblemId(this.#moves);
+  }
+
+  #resumeIfNew(moves: Moves): Moves {
+    return this.#isOtherProblem(moves) ? this.#store.resume(moves) : moves;
+  }
+
   #set(moves: Moves): void {
-    const key = getMovesKey(this.#id);
-    if (loadItem(key) === undefined) this.#showsLink = false;
+    const store = this.#store;
+    const hasOwnWork = store.loadOwn(moves).length > 0 || store.isSolved(moves);
+    if (!hasOwnWork || this.#isOtherProblem(moves)) this.#showsLink = false;
     this.#moves = moves;
     this.#isTouched = true;
     if (!this.#showsLink) {
-      if (moves.length === 0) deleteItem(key);
-      else storeItem(key, joinMoves(moves));
+      store.save(moves);
+      store.saveReplacement(this.#replaced.at(-1));
     }
     for (const listener of this.#listeners) listener();
     if (this.#hasLink) this.#updateUrl();

@@ -71,6 +71,8 @@ export interface Card {
   readonly solution: Moves;
   /** Replaces `solution` for "Show me" on a card with several problems, so that it solves the one on screen. */
   solveFrom?(moves: Moves): Moves;
+  /** On a card with several problems, returns the one that these moves are for. Each keeps its own moves and result. */
+  readonly findProblem?: (moves: Moves) => { readonly id: string; readonly start: Moves } | undefined;
   /** The moves in the still picture. Default: `solution`. */
   readonly still?: Moves;
   /** The IDs of the subject's other cards whose moves this one reads. Its link includes them. */

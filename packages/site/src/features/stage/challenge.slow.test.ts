@@ -14,7 +14,7 @@ function play(id: string, moves: readonly Move[]): number[] {
   const challenge = new Challenge(step);
   let time = step.from;
   return moves.map(([values, seconds]) => {
-    for (const [name, value] of Object.entries(values)) challenge.change(name, value, time);
+    challenge.change(values, time);
     time += seconds * 1_000;
     challenge.advance(time);
     return challenge.goalsMet;

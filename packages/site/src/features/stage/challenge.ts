@@ -39,9 +39,14 @@ export class Challenge {
     return this.#goalsMet;
   }
 
-  /** Changes a value from `time` on. */
-  change(parameter: string, value: number, time: number): void {
-    const values = limitValues(this.#step.sliders ?? [], { ...this.values, [parameter]: value }) as QueueValues;
+  /** The reader's changes, each with all the values from that time on. */
+  get changes(): readonly { readonly at: number; readonly values: AnyValues }[] {
+    return this.#history.slice(1).map(({ at, ...values }) => ({ at, values }));
+  }
+
+  /** Changes some values from `time` on. */
+  change(changes: AnyValues, time: number): void {
+    const values = limitValues(this.#step.sliders ?? [], { ...this.values, ...changes }) as QueueValues;
     this.#history = [...this.#history.filter(({ at }) => at < time), { ...values, at: time }];
     this.#events = undefined;
   }

@@ -2,13 +2,18 @@ import type { QueueStep } from "@fieldbook/book/stages";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
 import { makeChallengeButton } from "../../shared/challenge-button.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { SavedSettings } from "../../shared/saved-settings.ts";
 import { onCopyLink } from "../scene/copy-link.ts";
 import { onSlide, showValues } from "../scene/slider.ts";
+import { buildAttemptLink, replayAttemptLink } from "./challenge-link.ts";
 import { Challenge } from "./challenge.ts";
 import { renderGoal } from "./goal-text.ts";
 
 /** How far Skip ahead goes, in seconds of playback. */
 const skipSeconds = 3;
+
+/** A change takes effect at the next multiple of this, so that a drag adds only a few changes to a link. */
+const changeIntervalMs = 250;
 
 /** Plays a hands-on step. Its clock only runs while it's on screen, so the reader can leave and come back. */
 export class HandsOnPlayer {
@@ -16,6 +21,9 @@ export class HandsOnPlayer {
   readonly #step: QueueStep;
   readonly #isCompact: () => boolean;
   readonly #transport: Transport;
+  readonly #saved: SavedSettings;
+  /** Whether the reader has moved a slider since the page loaded or they started over. */
+  #isPlayed = false;
   #challenge: Challenge;
   #time: number;
   #shownGoal = 0;
@@ -25,22 +33,31 @@ export class HandsOnPlayer {
     this.#root = root;
     this.#step = step;
     this.#isCompact = isCompact;
-    this.#challenge = new Challenge(step);
-    this.#time = step.from;
+    this.#saved = new SavedSettings("scene", root.id);
+    const attempt = replayAttemptLink(this.#saved.load(), root.id, step);
+    this.#challenge = attempt?.challenge ?? new Challenge(step);
+    this.#time = attempt?.time ?? step.from;
     this.#transport = new Transport(root, (time) => this.#follow(time));
     onSlide(root, (name, value) => {
-      this.#challenge.change(name, value, this.#time);
+      this.#challenge.change({ [name]: value }, (Math.floor(this.#time / changeIntervalMs) + 1) * changeIntervalMs);
+      this.#isPlayed = true;
+      this.#save();
       // A drag can report several values per frame.
       cancelAnimationFrame(this.#frame);
       this.#frame = requestAnimationFrame(() => this.#show(this.#transport.isPlaying || !prefersStills()));
     });
-    root.querySelector("[data-action=reset]")!.addEventListener("click", () => this.#startOver());
+    root.querySelector("[data-action=reset]")!.addEventListener("click", () => {
+      if (this.#challenge.goalsMet === 0 || confirm("Start over? You’ll lose the goals that you’ve met."))
+        this.#startOver();
+    });
     root.querySelector("[data-action=skip]")!.addEventListener("click", () => {
       const skipped = (skipSeconds * (step.until - step.from)) / step.seconds;
       this.#transport.seek(this.#time + skipped, this.#transport.isPlaying);
     });
     onCopyLink(root, () => this.#getLink());
-    this.#show(!prefersStills());
+    // The clock keeps running after the last change.
+    addEventListener("pagehide", () => this.#save());
+    this.#show(attempt === undefined && !prefersStills());
   }
 
   play(): void {
@@ -51,12 +68,17 @@ export class HandsOnPlayer {
     this.#show(this.#transport.isPlaying);
   }
 
-  /** A link opens the step at its first goal. */
   #getLink(): string {
-    return new URL(`${location.pathname}#${this.#root.id}`, location.href).href;
+    return buildAttemptLink(location.href, this.#root.id, this.#step, { challenge: this.#challenge, time: this.#time });
+  }
+
+  #save(): void {
+    if (this.#isPlayed) this.#saved.save(this.#getLink());
   }
 
   #startOver(): void {
+    this.#isPlayed = false;
+    this.#saved.save(undefined);
     this.#challenge = new Challenge(this.#step);
     this.#time = this.#step.from;
     this.#show(!prefersStills());
@@ -76,6 +98,7 @@ export class HandsOnPlayer {
     const { goalsMet } = this.#challenge;
     if (goalsMet === this.#shownGoal) return;
     this.#shownGoal = goalsMet;
+    this.#save();
     this.#root.querySelector(".stage-goal")!.innerHTML = renderGoal(this.#step.challenge!, goalsMet);
     for (const [index, item] of this.#root.querySelectorAll(".stage-goals li").entries())
       item.toggleAttribute("data-met", index < goalsMet);
@@ -91,7 +114,7 @@ export class HandsOnPlayer {
       result,
       makeChallengeButton(() => ({
         text: `${challenge!.invitation} ${uiText.stage.toBeat} ${result}`,
-        url: this.#getLink(),
+        url: buildAttemptLink(location.href, this.#root.id, this.#step),
       })),
     ];
   }

@@ -78,14 +78,15 @@ function linkToNext(root: HTMLElement): void {
 }
 
 function listen(root: HTMLElement, card: Card, player: CardPlayer, getLink: (moves: Moves) => string): void {
+  const getStart = (): Moves => card.findProblem?.(player.moves)?.start ?? [];
   const actions: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
     hint: () => player.hint(),
-    show: () => player.replay(card.solveFrom?.(player.moves) ?? card.solution),
+    show: () => player.replay(card.solveFrom?.(player.moves) ?? card.solution, true),
     undo: () => player.undo(),
-    reset: () => player.jump([]),
+    reset: () => player.jump(getStart()),
     read: () => readOn(root),
     link: (button) => copyLink(button, getLink(player.moves)),
-    challenge: (button) => copyLink(button, getLink([])),
+    challenge: (button) => copyLink(button, getLink(getStart())),
   };
   const activate = (event: Event): void => {
     const selector = "[data-move], [data-replay], [data-jump], [data-card-action]";
@@ -138,7 +139,9 @@ function drawWhenShown(root: HTMLElement, player: CardPlayer): void {
 
 /** Starts every card of a subject that's on the page. Returns their controls, by ID. */
 export function mountCards({ name, cards }: Subject): ReadonlyMap<string, CardControls> {
-  const sessions = new Map(Object.keys(cards).map((id) => [id, new CardSession(id, location.href)]));
+  const sessions = new Map(
+    Object.entries(cards).map(([id, card]) => [id, new CardSession(id, location.href, card.findProblem)]),
+  );
   const getSession = (id: string): CardSession => sessions.get(id)!;
   const players = new Map<string, CardPlayer>();
   for (const root of document.querySelectorAll<HTMLElement>(`[data-subject="${name}"][data-card]`)) {

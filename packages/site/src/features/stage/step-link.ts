@@ -2,8 +2,8 @@ import type { AnyValues } from "@fieldbook/lab";
 import { encodeMoment, parseMoment } from "../scene/moment-link.ts";
 import type { StepData } from "./step-run.ts";
 
-/** Builds a link to a moment in a scripted step. `anchor` is the ID of the step's element. */
-export function buildStepLink(base: string, anchor: string, step: StepData, values: AnyValues, time: number): string {
+/** Builds a link to a moment in a scripted step. Without a time, it's the still frame. `anchor` is the ID of the step's element. */
+export function buildStepLink(base: string, anchor: string, step: StepData, values: AnyValues, time?: number): string {
   const moved = Object.entries(values).filter(([name, value]) => value !== (step.values as AnyValues)[name]);
   const query = new URLSearchParams({ scene: anchor, ...encodeMoment(Object.fromEntries(moved), time) });
   return new URL(`?${query.toString()}#${anchor}`, base).href;

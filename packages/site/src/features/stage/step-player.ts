@@ -1,6 +1,7 @@
 import type { AnyValues } from "@fieldbook/lab";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { SavedSettings } from "../../shared/saved-settings.ts";
 import { onCopyLink } from "../scene/copy-link.ts";
 import { checkGoal, showGoalStatus } from "../scene/goal.ts";
 import { createLoader, recordRun } from "../scene/record-client.ts";
@@ -32,13 +33,20 @@ export class StepPlayer {
       if (!this.#transport.isPlaying && this.#cue === "keep") root.dispatchEvent(new Event(restEvent));
     });
     this.#load = createLoader(root, () => this.#showRun());
-    onSlide(root, (name, value) => this.#change({ ...this.#values, [name]: value }, "still"));
-    root.querySelector("[data-action=reset]")!.addEventListener("click", () => this.#change(step.values, "still"));
+    const saved = new SavedSettings("scene", root.id);
+    const adjust = (values: AnyValues): void => {
+      this.#change(values, "still");
+      saved.save(
+        isScripted(step, this.#values) ? undefined : buildStepLink(location.href, root.id, step, this.#values),
+      );
+    };
+    onSlide(root, (name, value) => adjust({ ...this.#values, [name]: value }));
+    root.querySelector("[data-action=reset]")!.addEventListener("click", () => adjust(step.values));
     onCopyLink(root, () => buildStepLink(location.href, root.id, step, this.#values, this.#transport.time));
-    const linked = parseStepLink(location.href, root.id, step);
+    const linked = parseStepLink(saved.load(), root.id, step);
     // A run with events waits to be played, because the reader would miss them while reading.
     const cue = Object.keys(step.captions).length === 1 && !prefersStills() ? "play" : "still";
-    this.#change({ ...step.values, ...linked?.changes }, linked?.time ?? cue);
+    this.#change({ ...step.values, ...linked?.changes }, linked === undefined ? cue : (linked.time ?? "still"));
   }
 
   /** Plays the run from its start, optionally with new values. */
