@@ -15,16 +15,13 @@ import type { Lesson, System, SystemRun } from "@fieldbook/lab";
 import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import { buildAnyLanguagePage } from "./any-language-page.ts";
 import { drawVisualization } from "../../drawing/figures/draw-visualization.ts";
+import { exampleRun } from "../../features/workbench/setup.ts";
 import type { SystemData } from "../../features/workbench/system-data.ts";
 import { escapeHtml } from "../html.ts";
 import { renderLessonSection } from "../sections/lesson-section.ts";
 import { renderPuzzleLink } from "../sections/puzzle-link.ts";
 import type { Page } from "./page.ts";
 import { buildProbeLabPage } from "./probe-lab-page.ts";
-
-/** Operations per client in the example run, which is short and fault-free so that it's easy to follow. */
-const exampleOperations = 3;
-const exampleSeed = 1;
 
 /** Chapter titles by ID. */
 export type ChapterTitles = ReadonlyMap<string, string>;
@@ -115,8 +112,8 @@ const renderWorkbenchDetails = (html: string): string =>
 /** Renders the workbench's placeholder, with one static run. */
 function renderWorkbench(system: System, code: string): string {
   const { id, title, nodes, clients, operations, mutants, survives } = system;
-  const plan = system.plan({ faults: "calm", operations: exampleOperations }, exampleSeed);
-  const result = system.run(plan, exampleSeed, { record: true });
+  const plan = system.plan({ faults: exampleRun.weather, operations: exampleRun.operations }, exampleRun.seed);
+  const result = system.run(plan, exampleRun.seed, { record: true });
   const data: SystemData = {
     id,
     title,
@@ -128,7 +125,7 @@ function renderWorkbench(system: System, code: string): string {
     exports: exportFormats.map(({ id: format, name, description }) => ({ id: format, name, description })),
   };
   const figure = drawVisualization(visualizeSystem(system, result), `run-${id}`);
-  const caption = `<p>A run of ${result.run.history.length} operations without faults, seed ${exampleSeed}. With JavaScript, this is a workbench with faults, mutants, fuzzing, and shrinking.</p>`;
+  const caption = `<p>An example run of ${result.run.history.length} operations without faults, seed ${exampleRun.seed}.</p><noscript><p>With JavaScript, this is a workbench with faults, mutants, fuzzing, and shrinking.</p></noscript>`;
   return `<fieldbook-workbench class="not-content" data-workbench="${escapeHtml(JSON.stringify(data))}">${caption}${figure}</fieldbook-workbench>`;
 }
 

@@ -1,4 +1,7 @@
 import { trackImport } from "../../shared/track-import.ts";
+import { uiText } from "../../shared/i18n/ui-text.ts";
+import { copyLink } from "../scene/copy-link.ts";
+import { decodeBugLink, encodeBugLink } from "./bug-link.ts";
 import { drawClusterFigure } from "./cluster-figure.ts";
 import { laneEdges, drawLanesFigure, timeToX } from "./lanes-figure.ts";
 import type { LessonData, NarratedScene } from "./lesson-data.ts";
@@ -6,7 +9,7 @@ import { listEventTimes, describeEvents } from "./scene-state.ts";
 import { describeSymbols } from "./legend.ts";
 import { renderStepList } from "./step-list.ts";
 import type { SystemData } from "../workbench/system-data.ts";
-import { make } from "../../shared/dom.ts";
+import { make, makeButton } from "../../shared/dom.ts";
 
 /** The average playback time per step and the minimum per scene, in ms. Runs range from a few ms to a second. */
 const stepDurationMs = 7_000;
@@ -19,6 +22,8 @@ const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 class FieldbookLesson extends HTMLElement {
   #data!: LessonData;
   #scene!: NarratedScene;
+  /** The bug on screen, if it isn't the lesson. */
+  #mutant: string | undefined;
   #events: readonly number[] = [];
   #time = 0;
   #stopPlayback: (() => void) | undefined;
@@ -43,7 +48,10 @@ class FieldbookLesson extends HTMLElement {
       this.#seek(this.#nextEvent());
       this.#part("event").textContent = describeEvents(this.#scene.record, this.#time);
     });
-    this.#part("back").addEventListener("click", () => this.#show(this.#data.lesson));
+    this.#part("back").addEventListener("click", () => {
+      this.#show(undefined);
+      history.replaceState(history.state, "", location.pathname + location.search);
+    });
     this.#part("steps").addEventListener("click", ({ target }) => {
       const step = (target as Element).closest("button");
       if (step === null) return;
@@ -53,11 +61,38 @@ class FieldbookLesson extends HTMLElement {
     });
     document.addEventListener("click", ({ target }) => {
       const bug = (target as Element).closest<HTMLElement>("[data-mutant]");
-      if (bug !== null) this.#playBug(bug.dataset["mutant"]!);
+      if (bug === null) return;
+      this.#playBug(bug.dataset["mutant"]);
+      history.replaceState(history.state, "", encodeBugLink({ mutant: this.#mutant }));
     });
     addFailingRuns();
-    this.#show(this.#data.lesson);
+    this.#show(undefined);
     new ResizeObserver(() => this.#layout()).observe(this);
+    // An exercise also has this player, for a run that no URL can name.
+    if (this.closest("fieldbook-exercise") === null) this.#enableLinks();
+  }
+
+  #enableLinks(): void {
+    const getLink = (): string =>
+      new URL(encodeBugLink({ mutant: this.#mutant, time: this.#time }), location.href).href;
+    const button = makeButton(uiText.copyLink, () => void copyLink(button, getLink()));
+    this.#part("clock").before(button, " ");
+    addEventListener("hashchange", () => this.#followLink());
+    this.#followLink();
+  }
+
+  #followLink(): void {
+    const linked = decodeBugLink(location.hash);
+    if (linked === undefined) return;
+    const { mutant, time } = linked;
+    if (mutant !== undefined && !Object.hasOwn(this.#data.bugs, mutant)) {
+      this.#part("event").textContent = `The link is for the bug "${mutant}", which isn't on this page.`;
+      return;
+    }
+    this.#playBug(mutant);
+    if (time === undefined) return;
+    this.#seek(Math.max(time, this.#scene.record.from));
+    this.#pause();
   }
 
   #part(name: string): HTMLElement {
@@ -69,8 +104,8 @@ class FieldbookLesson extends HTMLElement {
   }
 
   /** Plays a bug's run, or jumps to its end if the reader prefers reduced motion. */
-  #playBug(mutant: string): void {
-    this.#show(this.#data.bugs[mutant]!);
+  #playBug(mutant: string | undefined): void {
+    this.#show(mutant);
     this.scrollIntoView({ block: "start", behavior: reducedMotion.matches ? "auto" : "smooth" });
     this.#part("play").focus({ preventScroll: true });
     if (reducedMotion.matches) {
@@ -79,7 +114,9 @@ class FieldbookLesson extends HTMLElement {
     } else this.#play();
   }
 
-  #show(scene: NarratedScene): void {
+  #show(mutant: string | undefined): void {
+    const scene = mutant === undefined ? this.#data.lesson : this.#data.bugs[mutant]!;
+    this.#mutant = mutant;
     this.#stopPlayback?.();
     this.#scene = scene;
     const { record, steps } = scene;

@@ -1,4 +1,5 @@
 import { trackImport } from "../../shared/track-import.ts";
+import { isRunFragment } from "./run-fragment.ts";
 import type { SystemData } from "./system-data.ts";
 
 /** The custom element for a system's workbench. Its code loads only on pages that have one. */
@@ -22,7 +23,7 @@ class FieldbookWorkbench extends HTMLElement {
 
 /** Expands the workbench if the URL points to a run or to one of its headings. */
 function expandIfLinked(details: HTMLDetailsElement): void {
-  const isRun = /^#(?:run|packed|thread)=/.test(location.hash);
+  const isRun = isRunFragment(location.hash);
   const heading = isRun ? details : document.getElementById(location.hash.slice(1));
   if (heading === null || !details.contains(heading) || details.open) return;
   details.open = true;

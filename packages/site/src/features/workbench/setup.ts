@@ -45,6 +45,11 @@ export class SetupError extends Error {
   override readonly name = "SetupError";
 }
 
+export const incompleteLinkMessage = "The link is incomplete: the part after # can't be read. Copy the whole link.";
+
+/** The run that a page comes with. It's short and fault-free, so that it's easy to follow. */
+export const exampleRun = { operations: 3, seed: 1, weather: "calm" } as const;
+
 export const createDefaultSetup = (system: string, { nodes, clients, operations }: Sizes): RunSetup => ({
   system,
   nodes: nodes.default,
@@ -117,7 +122,7 @@ async function parse(plain: string | null, packed: string | null): Promise<RawSe
   } catch {
     // Any failure means that the link is damaged, which is reported below.
   }
-  throw new SetupError("The link is incomplete: the part after # can't be read. Copy the whole link.");
+  throw new SetupError(incompleteLinkMessage);
 }
 
 const formatValue = (value: unknown): string => (value === undefined ? "nothing" : JSON.stringify(value));

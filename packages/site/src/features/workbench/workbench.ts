@@ -1,6 +1,8 @@
 import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import type { Fault } from "@fieldbook/lab";
+import { getBrowserKey } from "../../shared/browser-work.ts";
 import { make, makeButton } from "../../shared/dom.ts";
+import { loadItem, storeItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { callWorker, warmUp } from "./call-worker.ts";
 import { Controls } from "./controls.ts";
@@ -8,9 +10,11 @@ import type { CounterexampleView } from "./counterexample-view.ts";
 import type { FaultLanes } from "./fault-lanes.ts";
 import type { WorkerResponse, WorkerRequest, CounterexampleEdit, RunView } from "./protocol.ts";
 import type { ExportOptions } from "./results.ts";
-import { isThreadLink, fetchPostedRun } from "./posted-run.ts";
+import { isRunFragment } from "./run-fragment.ts";
+import { decodeRun, encodeRun } from "./run-link.ts";
+import type { LinkedRun } from "./run-link.ts";
 import type { RunSetup } from "./setup.ts";
-import { createDefaultSetup, decodeSetup, SetupError, encodeSetup } from "./setup.ts";
+import { createDefaultSetup, exampleRun, SetupError } from "./setup.ts";
 import type { ExportOption, SystemData } from "./system-data.ts";
 import type * as AllViews from "./views.ts";
 
@@ -27,6 +31,9 @@ interface Views extends Pick<typeof AllViews, "saveFile" | "showRuns" | "showTal
   readonly lanes: FaultLanes;
   readonly counterexampleView: CounterexampleView;
 }
+
+/** Where a run came from. A stored run is opened like a link. */
+type Source = "reader" | "link";
 
 class Workbench {
   readonly #root: HTMLElement;
@@ -59,6 +66,11 @@ class Workbench {
   #setup: RunSetup;
   /** The last displayed run's setup. Rejected setups aren't used for comparison. */
   #displayed: RunSetup | undefined;
+  /** The run on screen, or the counterexample if there is one. */
+  #shown: LinkedRun;
+  readonly #storageKey: string;
+  /** Runs are stored in the order they were shown, although encoding them takes a moment. */
+  #storing = Promise.resolve();
   #cancelRequest: (() => void) | undefined;
   /** Stops the campaign, which keeps running while the reader opens its runs. */
   #cancelCampaign: (() => void) | undefined;
@@ -67,6 +79,8 @@ class Workbench {
     this.#root = root;
     this.#system = system;
     this.#setup = createDefaultSetup(system.id, system.sizes);
+    this.#shown = { setup: { ...this.#setup, ...exampleRun } };
+    this.#storageKey = getBrowserKey("setting", `workbench:${system.id}`);
     this.#controls = new Controls(system, () => this.#runFromForm());
     this.#exportOptions = { formats: system.exports, save: (run, format) => this.#saveAs(run, format) };
     this.#shrink = makeButton("Shrink", () => this.#startShrink(false), { hidden: true });
@@ -97,6 +111,7 @@ class Workbench {
     );
     // Keep the prebuilt run until the reader starts one, because the worker is a large download.
     this.#runs.replaceChildren(...this.#root.childNodes);
+    this.#runs.querySelector("p")?.append(" Press Run to replace it with a run that uses the settings above.");
     this.#campaign.append(this.#tally, this.#progress, this.#campaignStatus, this.#campaignCancel);
     this.#root.replaceChildren(
       this.#controls.element,
@@ -112,9 +127,9 @@ class Workbench {
       this.#controls.element.addEventListener(type, warmUp, { once: true });
     }
     this.#controls.set(this.#setup);
-    void this.#followLink();
+    void this.#followLink(isRunFragment(location.hash) ? location.hash : (loadItem(this.#storageKey) ?? ""));
     // A link to another run on this page changes only the fragment.
-    addEventListener("hashchange", () => void this.#followLink());
+    addEventListener("hashchange", () => void this.#followLink(location.hash));
   }
 
   async #load(): Promise<Views> {
@@ -128,24 +143,33 @@ class Workbench {
     return { saveFile, showRuns, showTally, formatStatus, lanes, counterexampleView };
   }
 
-  /** Starts the run specified in the URL, if any. */
-  async #followLink(): Promise<void> {
+  /** Starts the run in a URL fragment, if any. */
+  async #followLink(fragment: string): Promise<void> {
     try {
-      if (isThreadLink(location.hash)) {
-        this.#alert.textContent = "";
-        this.#replay(await fetchPostedRun(location.hash));
-        return;
-      }
-      const linkedSetup = await decodeSetup(location.hash, this.#system.id, this.#system.sizes);
-      if (linkedSetup === undefined) return;
+      const linked = await decodeRun(fragment, this.#system);
+      if (linked === undefined) return;
       this.#alert.textContent = "";
-      this.#setup = linkedSetup;
-      this.#controls.set(linkedSetup);
-      this.#run();
+      if ("file" in linked) return this.#replay(linked.file, "link");
+      this.#setup = linked.setup;
+      this.#controls.set(linked.setup);
+      this.#run("link");
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
       this.#alert.textContent = `${error.message} Nothing was run.`;
     }
+  }
+
+  /** Records the run on screen. It replaces the stored one only if the reader made it. */
+  #setShown(run: LinkedRun, source: Source): void {
+    this.#shown = run;
+    if (source === "reader") this.#storing = this.#storing.then(() => this.#store(run));
+  }
+
+  async #store(run: LinkedRun): Promise<void> {
+    const fragment = await encodeRun(run);
+    storeItem(this.#storageKey, fragment);
+    // Otherwise, a reload would show the link's run again.
+    if (isRunFragment(location.hash)) history.replaceState(history.state, "", fragment);
   }
 
   /** Runs the form's setup. Edited faults are preserved if only the system changed, not the generated plan. */
@@ -156,18 +180,17 @@ class Workbench {
     const editedFaults = this.#setup.faults;
     const keepsFaults = faults === "edited" && editedFaults !== undefined && generatesSamePlan(setup, this.#setup);
     this.#setup = keepsFaults ? { ...setup, faults: editedFaults } : setup;
-    this.#run();
+    this.#run("reader");
   }
 
   /** Reruns the same setup with different faults. */
   #handleEdit(faults: readonly Fault[]): void {
     this.#alert.textContent = "";
     this.#setup = { ...this.#setup, faults };
-    this.#run(this.#displayed);
+    this.#run("reader", this.#displayed);
   }
 
-  #run(before?: RunSetup): void {
-    this.#counterexampleContainer.hidden = true;
+  #run(source: Source, before?: RunSetup): void {
     this.#restore.hidden = this.#setup.faults === undefined;
     const setup = this.#setup;
     const request: WorkerRequest = { kind: "run", setup, before };
@@ -175,6 +198,8 @@ class Workbench {
       if (response.kind !== "run") return;
       const { run, beside, difference, edit } = response;
       this.#displayed = setup;
+      this.#setShown({ setup }, source);
+      this.#counterexampleContainer.hidden = true;
       showRuns(this.#runs, lanes, run, beside, difference, this.#exportOptions);
       this.#lanesContainer.hidden = false;
       lanes.show(run.faults, { until: run.plan.healedAt, nodes: run.plan.nodes });
@@ -206,7 +231,7 @@ class Workbench {
   #startShrink(tryOtherSeeds: boolean): void {
     const { code } = this.#system;
     this.#request({ kind: "shrink", setup: this.#setup, code, tryOtherSeeds }, "Shrinking…", (response, views) =>
-      this.#onCounterexample(response, views),
+      this.#onCounterexample(response, views, "reader"),
     );
   }
 
@@ -216,7 +241,7 @@ class Workbench {
     const bytes = new Uint8Array(await selectedFile.arrayBuffer());
     file.value = "";
     try {
-      this.#replay(decodeText(bytes, selectedFile.name));
+      this.#replay(decodeText(bytes, selectedFile.name), "reader");
     } catch (error) {
       if (!(error instanceof EncodingError)) throw error;
       this.#alert.textContent = error.message;
@@ -224,17 +249,18 @@ class Workbench {
   }
 
   /** @param text The contents of a saved run. */
-  #replay(text: string): void {
+  #replay(text: string, source: Source): void {
     const { id, code } = this.#system;
     this.#request({ kind: "open", system: id, file: text, code }, "Replaying…", (response, views) =>
-      this.#onCounterexample(response, views),
+      this.#onCounterexample(response, views, source),
     );
   }
 
-  #onCounterexample(response: WorkerResponse, { counterexampleView }: Views): void {
+  #onCounterexample(response: WorkerResponse, { counterexampleView }: Views, source: Source): void {
     if (response.kind === "progress") this.#status.textContent = response.message;
     if (response.kind !== "counterexample") return;
-    const { events, replayed } = response.counterexample;
+    const { events, replayed, file } = response.counterexample;
+    this.#setShown({ file }, source);
     counterexampleView.show(response.counterexample);
     if (!counterexampleView.element.isConnected) this.#counterexampleContainer.append(counterexampleView.element);
     this.#counterexampleContainer.hidden = false;
@@ -250,6 +276,7 @@ class Workbench {
       if (response.kind === "rejected") counterexampleView.status.textContent = response.message;
       if (response.kind !== "counterexample") return;
       counterexampleView.show(response.counterexample, response.edit);
+      this.#setShown({ file: response.counterexample.file }, "reader");
       this.#status.textContent = "";
     });
   }
@@ -358,7 +385,7 @@ class Workbench {
 
   async #copyLink(): Promise<void> {
     // `replaceState` doesn't fire `hashchange`, so the page won't treat this as a link to follow.
-    history.replaceState(null, "", `#${await encodeSetup(this.#setup)}`);
+    history.replaceState(null, "", await encodeRun(this.#shown));
     try {
       await navigator.clipboard.writeText(location.href);
       this.#status.textContent = "Link copied. It’s also in the address bar.";
