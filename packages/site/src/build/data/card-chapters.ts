@@ -1,4 +1,5 @@
 import type { Chapter } from "@fieldbook/content";
+import { puzzleIds } from "../../features/puzzle/puzzle-order.ts";
 import type { SiteBook } from "./site-book.ts";
 
 /** Returns the IDs of a chapter's guesses, or of its steps, cards, and puzzles, in order. */
@@ -10,4 +11,4 @@ export const findCardChapter = ({ parts }: Pick<SiteBook, "parts">, id: string):
   parts.flatMap((part) => part.chapters).find((chapter) => listCueIds(chapter, "step").includes(id));
 
 /** The puzzle to show someone who has played none. */
-export const featuredPuzzle = "two-kettles";
+export const featuredPuzzle = puzzleIds[0]!;

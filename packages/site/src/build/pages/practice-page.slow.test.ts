@@ -105,7 +105,9 @@ it("lists an edition's playable postmortems first, with their alerts as text", (
   const [first = ""] = buildPracticePage({ ...book, pages } as unknown as SiteBook)
     .html.split("<h2")
     .slice(1);
-  expect(first).toMatch(/Our incidents.*href="\/pages\/may\/".*May &lt;outage&gt;.*Alert: &lt;b&gt;Checkout/s);
+  expect(first).toMatch(
+    /Our incidents.*href="\/practice\/pages\/may\/".*May &lt;outage&gt;.*Alert: &lt;b&gt;Checkout/s,
+  );
   expect(first).toContain(`Alert: ${"word ".repeat(39)}word…<`);
   expect(first).not.toContain("pages/notes");
 });

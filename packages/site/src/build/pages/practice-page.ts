@@ -1,12 +1,13 @@
 import { incidentCount } from "@fieldbook/book/hunt";
 import { puzzles } from "@fieldbook/book/puzzles";
-import { chapterUrl, toStepKey } from "@fieldbook/content";
+import { chapterUrl, getPlayUrl, toStepKey } from "@fieldbook/content";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { systems } from "@fieldbook/lab";
+import { puzzleIds } from "../../features/puzzle/puzzle-order.ts";
 import { getPuzzleUrl } from "../../features/puzzle/static-puzzle.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
-import { getCardAnchor } from "../../features/stage/card-link.ts";
-import { featuredPuzzle, findCardChapter } from "../data/card-chapters.ts";
+import { buildResumeLink } from "../../features/stage/card-link.ts";
+import { findCardChapter } from "../data/card-chapters.ts";
 import { getExerciseUrl, sortByCourseOrder } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
 import type { LoadedDrill } from "../data/drills.ts";
@@ -36,17 +37,17 @@ function listInvestigations(book: SiteBook): readonly PracticeItem[] {
   if (chapter === undefined) return [];
   return Array.from({ length: incidentCount }, (_, index) => {
     const seed = index + 1;
-    const url = `${chapterUrl(chapter.id)}?moves.${card}=start:${seed}#${getCardAnchor(card)}`;
+    const url = chapterUrl(chapter.id) + buildResumeLink(card, [`start:${seed}`]);
     const incident = `incident-${seed}`;
     return { url, title: `Investigation ${seed}`, number: seed, step: `card:${incident}`, data: { incident } };
   });
 }
 
 function renderFewMinutesGroup(book: SiteBook): string {
-  const available = Object.entries(puzzles)
-    .map(([id, { title, setup }]) => ({ id, title, setup }))
-    .filter(({ id }) => findCardChapter(book, id) !== undefined);
-  const first = available.find(({ id }) => id === featuredPuzzle) ?? available[0];
+  const available = puzzleIds
+    .filter((id) => findCardChapter(book, id) !== undefined)
+    .map((id) => ({ id, title: puzzles[id]!.title, setup: puzzles[id]!.setup }));
+  const [first] = available;
   const start =
     first &&
     renderStart({
@@ -67,7 +68,6 @@ function renderFewMinutesGroup(book: SiteBook): string {
       step: `card:${id}`,
       data: { puzzle: id },
     })),
-    firstUrl: first && getPuzzleUrl(first.id),
   });
   const investigationList = renderPracticeList({
     id: "incidents",
@@ -134,7 +134,9 @@ function renderHalfHourGroup(book: SiteBook): string {
       url: `/lab/${id}/`,
       title,
       step: toStepKey("lab", id),
+      data: { lab: id },
     })),
+    after: '<p>To break a system of your own, sketch it in the <a href="/playground/">playground</a>.</p>',
   });
   return `<h2 id="in-the-browser">Half an hour in the browser</h2>${start ?? ""}\n${drillList}\n${exerciseList}\n${labList}`;
 }
@@ -174,7 +176,7 @@ function renderOwnIncidentsGroup(book: SiteBook): string {
     incidentAlert === undefined
       ? []
       : renderPick({
-          url: chapterUrl(id),
+          url: getPlayUrl(chapterUrl(id)),
           title,
           text: `Alert: ${shortenAlert(incidentAlert)}`,
           note: "On real servers",

@@ -2,6 +2,7 @@ import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { renderCardAttributes, renderCardBody } from "../stage/static-card.ts";
+import { puzzleIds } from "./puzzle-order.ts";
 import { puzzleSubject } from "./subject.ts";
 
 /** Returns the URL of a puzzle's own page. Other sites can embed the pages under /c/. */
@@ -23,8 +24,7 @@ export const renderPuzzle = (id: string): string =>
 /** Renders a puzzle for its own page, where it leads to the next one. */
 export function renderStandalonePuzzle(id: string): string {
   const { cards } = puzzleSubject;
-  const ids = Object.keys(cards);
-  const nextId = ids[ids.indexOf(id) + 1];
+  const nextId = puzzleIds[puzzleIds.indexOf(id) + 1];
   const next = nextId === undefined ? undefined : { url: getPuzzleUrl(nextId), title: cards[nextId]!.title };
   return markup`<div ${renderCardAttributes(puzzleSubject, id)}>${renderCardBody(puzzleSubject, id, next)}</div>`.toString();
 }

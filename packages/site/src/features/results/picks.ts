@@ -2,18 +2,22 @@
 import { pluralize } from "@fieldbook/kernel/internal";
 import { loadItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
+import { isDone } from "../course/progress.ts";
 import { getPlayedKey } from "../drill/drill-data.ts";
 import { getDraftKey, getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey, splitMoves } from "../stage/card-link.ts";
 import type { Win } from "../puzzle/thumbnail.ts";
 
-function describeResult({ puzzle, incident, drill, lost, exercise }: DOMStringMap): string | undefined {
+function describeResult({ puzzle, incident, drill, lost, exercise, lab, progress }: DOMStringMap): string | undefined {
+  const isMarked = progress !== undefined && isDone(progress);
+  if (lab !== undefined) return isMarked ? "✓ Done" : undefined;
   if (exercise !== undefined) {
     if (loadItem(getSolvedKey(exercise)) !== undefined) return "✓ Solved";
+    if (isMarked) return "✓ Done";
     return loadItem(getDraftKey(exercise)) === undefined ? undefined : "Started";
   }
   const value = loadItem(drill === undefined ? getCardSolvedKey(puzzle ?? incident!) : getPlayedKey(drill));
-  if (value === undefined) return undefined;
+  if (value === undefined) return isMarked ? "✓ Done" : undefined;
   if (drill !== undefined) return `✓ Played: ${Math.round(Number(value)).toLocaleString("en-US")} ${lost!}`;
   return puzzle === undefined ? `✓ Fixed with ${pluralize(Number(value), "action")}` : "✓ Solved";
 }

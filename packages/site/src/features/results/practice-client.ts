@@ -21,7 +21,7 @@ function showNext(list: Element): void {
 
 watchProgress(() => {
   for (const list of document.querySelectorAll(".practice-list")) showNext(list);
-  const picks = "[data-puzzle], [data-incident], [data-drill], [data-exercise]";
+  const picks = "[data-puzzle], [data-incident], [data-drill], [data-exercise], [data-lab]";
   for (const pick of document.querySelectorAll<HTMLElement>(picks)) void showResult(pick);
 });
 
