@@ -6,6 +6,7 @@ import { repoPath } from "../../tools/shared/paths.mjs";
 import { readRecordedWork } from "../stored-data/browser-work/recorded-work.ts";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
+import { getBox, sketch } from "./own-work.ts";
 import { TeamServer } from "./team-server.ts";
 
 const exercise = "/exercises/new-then-old/";
@@ -357,6 +358,24 @@ describe.skipIf(whyNoChromium !== undefined)(`a reader's work on a team server $
     expect(await findProblemsInAllLayouts(offline, "fieldbook-exercise")).toEqual([]);
     await click(offline, "Swap versions");
     await getEditor(offline).getByText("// Written offline").waitFor();
+  });
+
+  it("keeps a design in its browser, hides it from the next user, and warns before a sign-out erases it", async () => {
+    const tab = await signIn("/playground/");
+    await sketch(tab, "users > ledger");
+    await tab.waitForURL((url) => url.hash === "");
+    const page = await tab.context().newPage();
+    const reload = tab.waitForEvent("load");
+    await switchUser(page, "bob", "/account/");
+    await reload;
+    await getBox(tab, "shoppers").waitFor();
+    expect(await tab.content()).not.toContain("ledger");
+    await switchUser(page, "ada", "/playground/");
+    await getBox(page, "ledger").waitFor();
+    await startSignOut(page);
+    await page.getByRole("alert").getByText("Your playground designs").waitFor();
+    const headers = { "Fieldbook-Work-Format": "2" };
+    expect(await (await page.request.get(`${server.url}/account/work`, { headers })).text()).not.toContain("ledger");
   });
 
   it("isn't erased without a question if the page's script doesn't run", async () => {

@@ -1,0 +1,206 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { repoPath } from "../../tools/shared/paths.mjs";
+import { findProblemsInAllLayouts } from "./axe.ts";
+import { whyNoChromium } from "./chromium.ts";
+import {
+  drillPath,
+  exercisePath,
+  finishDrill,
+  getBox,
+  labPath,
+  openInvestigation,
+  options,
+  ownHistory,
+} from "./own-work.ts";
+import { press, readWork, returnTo, sketch, typeCode, waitForCode } from "./own-work.ts";
+import { useSite } from "./site-visits.ts";
+import { choose, getVerdict, openWorkbench, readTraceHashes, run } from "./workbench-helpers.ts";
+
+const site = useSite();
+const poll = { timeout: 60_000 };
+
+describe.skipIf(whyNoChromium !== undefined)("a reader who returns", { timeout: 240_000 }, () => {
+  it("finds their playground design, and the one that it replaced", async () => {
+    await site.visit("/playground/", options, async (page) => {
+      await sketch(page, "users > gateway > ledger");
+      await press(page, "New");
+      await returnTo(page, "/playground/");
+      await getBox(page, "ledger").waitFor();
+      await press(page, "New");
+      await sketch(page, "users > archive");
+      await returnTo(page, "/playground/");
+      await getBox(page, "archive").waitFor();
+      await page.getByText("Your other designs").click();
+      expect(await findProblemsInAllLayouts(page)).toEqual([]);
+      await press(page, "Swap versions");
+      await getBox(page, "ledger").waitFor();
+      expect(await page.locator(".other-version").count()).toBe(1);
+      expect(JSON.stringify(await readWork(page))).toContain("archive");
+    });
+  });
+
+  it("finds their pasted history, even after trying an example or clearing the box", async () => {
+    await site.visit("/check/", options, async (page) => {
+      const editor = page.getByLabel("Paste a history");
+      await editor.fill(ownHistory);
+      await page.getByLabel("Check for").selectOption("sequential");
+      await press(page, "Example: write skew");
+      await returnTo(page, "/check/");
+      await page.locator(".history-verdict").waitFor();
+      expect([await editor.inputValue(), await page.getByLabel("Check for").inputValue()]).toEqual([
+        ownHistory,
+        "sequential",
+      ]);
+      await editor.fill("");
+      await page.reload();
+      await press(page, "Swap versions");
+      expect(await editor.inputValue()).toBe(ownHistory);
+    });
+  });
+
+  it("resumes a drill, is asked before a new run replaces it, and finds their postmortem note", async () => {
+    await site.visit(drillPath, options, async (page) => {
+      await press(page, "Acknowledge", "Wait 1 min");
+      const clock = page.locator(".oc-bar .oc-clock", { hasText: "3:14" });
+      await clock.waitFor();
+      await returnTo(page, drillPath);
+      const questions: string[] = [];
+      page.once("dialog", (dialog) => {
+        questions.push(dialog.message());
+        void dialog.dismiss();
+      });
+      await press(page, "Acknowledge", "Resume your run");
+      await clock.waitFor();
+      expect(questions).toEqual([expect.stringContaining("unfinished run")]);
+      await finishDrill(page);
+      const note = page.getByLabel(/What did you assume/);
+      await note.fill("That it was </textarea> DNS.");
+      await returnTo(page, drillPath);
+      await press(page, "Open your last debrief");
+      expect(await note.inputValue()).toBe("That it was </textarea> DNS.");
+    });
+  });
+
+  it("finds each investigation as they left it, and Start over stays in it and can be undone", async () => {
+    await site.visit("/practice/", options, async (page) => {
+      const tab = page.locator("#card-hunt-unguided .hunt-tab[aria-pressed=true]");
+      await press(await openInvestigation(page, 1), "Traces");
+      await press(await openInvestigation(page, 2), "Respond");
+      const card = await openInvestigation(page, 1);
+      expect(await tab.innerText()).toBe("Traces");
+      await press(card, "Next investigation");
+      await card.getByText("Investigation 2 of 40").waitFor();
+      expect(await tab.innerText()).toBe("Respond");
+      await press(card, "Start over");
+      await expect.poll(() => tab.innerText(), poll).toBe("Compare");
+      await press(await openInvestigation(page, 2), "Undo");
+      await expect.poll(() => tab.innerText(), poll).toBe("Respond");
+    });
+  });
+
+  it("isn't told that they solved an investigation by Show me", async () => {
+    await site.visit("/practice/", options, async (page) => {
+      await page.evaluate(
+        `localStorage["fieldbook-card-solved:hunt-unguided"] = localStorage["fieldbook-card-solved:incident-1"] = "1"`,
+      );
+      for (const seed of [7, 1]) {
+        await press(await openInvestigation(page, seed), "Show me");
+        const verdict = page.locator("#card-hunt-unguided .card-verdict");
+        expect(await verdict.innerText()).toBe("Answer:");
+        await openInvestigation(page, seed);
+        expect(await verdict.innerText()).toBe("Answer:");
+      }
+      expect(await readWork(page)).not.toHaveProperty(["fieldbook-card-solved:incident-7"]);
+    });
+  });
+
+  it("gets their code back after Start over, and is asked before a version is deleted", async () => {
+    await site.visit(exercisePath, options, async (page) => {
+      await typeCode(page, "// My own code");
+      await press(page, "Start over");
+      await page.reload();
+      page.once("dialog", (dialog) => void dialog.dismiss());
+      await press(page, "Delete the other version", "Swap versions");
+      await waitForCode(page, "// My own code");
+      await press(page, "Start over");
+      page.once("dialog", (dialog) => void dialog.accept());
+      await press(page, "Delete the other version");
+      expect(JSON.stringify(await readWork(page))).not.toContain("My own code");
+    });
+  });
+
+  it("can solve an exercise with an enum, a parameter property, and a cast", async () => {
+    const solution = readFileSync(repoPath("packages/simulation/exercises/code/new-then-old/solution.ts"), "utf8");
+    const check = `enum Limit { Cap = 200 }
+class Config { constructor(public cap: number) {} }
+if (new Config(<number>Limit.Cap).cap !== 200) throw new Error("The value was lost");`;
+    await site.visit(exercisePath, options, async (page) => {
+      await typeCode(page, `${solution}\n${check}`);
+      await press(page, "Test it");
+      expect(await page.locator(".ex-result h4").textContent()).toContain("Solved.");
+    });
+  });
+
+  it("finds their workbench run, and a lab's mark on Practice", async () => {
+    await site.visit(labPath, options, async (page) => {
+      const workbench = await openWorkbench(page);
+      await choose(workbench, "run", "answers-before-the-backup");
+      await run(workbench, 2);
+      const hashes = await readTraceHashes(workbench);
+      await page.locator(".step-end").getByRole("checkbox").check();
+      await returnTo(page, labPath);
+      await getVerdict(await openWorkbench(page)).waitFor();
+      expect(await readTraceHashes(workbench)).toEqual(hashes);
+      await returnTo(page, "/practice/");
+      await expect
+        .poll(() => page.locator("li > [data-lab][data-played] small").allTextContents(), poll)
+        .toEqual(["✓ Done"]);
+    });
+  });
+
+  it.each([
+    ["a figure", "/physics/time-and-order/", "#claim-true-clocks-do-not-save-two-editors", "[data-live]"],
+    ["a scene", "/robust/caching/", "fieldbook-scene:visible:has(.scene-slider)", "[data-drawn]"],
+    [
+      "a step",
+      "/robust/metastable-failure/",
+      "fieldbook-step:not([hidden], [data-hands-on]):has(.scene-slider)",
+      "[data-drawn]",
+    ],
+    ["a hands-on step", "/", "#stage-break-it", "[data-drawn]"],
+  ])("finds the slider of %s where they left it", async (_name, path, selector, ready) => {
+    await site.visit(path, options, async (page) => {
+      const widget = page.locator(selector).first();
+      const slider = widget.locator(".scene-slider input:enabled").first();
+      const show = async (): Promise<void> => {
+        await widget.evaluate((element) => (element as unknown as { scrollIntoView(): void }).scrollIntoView());
+        await widget.and(page.locator(ready)).waitFor({ state: "attached" });
+      };
+      await show();
+      const original = await slider.inputValue();
+      await slider.press(original === (await slider.getAttribute("min")) ? "End" : "Home");
+      const moved = await slider.inputValue();
+      expect(moved).not.toBe(original);
+      await returnTo(page, path);
+      await show();
+      expect(await slider.inputValue()).toBe(moved);
+    });
+  });
+
+  it("finds an evidence page's seed, and an unfinished alert form", async () => {
+    const evidence = "/c/five-untried-backups/evidence/";
+    await site.visit(evidence, options, async (page) => {
+      const seed = page.getByLabel("Seed", { exact: true });
+      await seed.fill("77");
+      await seed.press("Enter");
+      await returnTo(page, evidence);
+      await expect.poll(() => seed.inputValue(), poll).toBe("77");
+      await returnTo(page, "/alerts/");
+      const labels = page.locator(".rules-form-fields input").last();
+      await labels.fill('code=~"5');
+      await page.reload();
+      expect(await labels.inputValue()).toBe('code=~"5');
+    });
+  });
+});
