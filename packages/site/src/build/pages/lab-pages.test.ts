@@ -27,7 +27,7 @@ describe("the lab pages", () => {
     const html = getPage(id);
     const system = findSystem(id);
     expect(html.split('data-figure="space-time"')).toHaveLength(3);
-    const [, operationCount] = /A run of (\d+) operations/.exec(html)!;
+    const [, operationCount] = /An example run of (\d+) operations/.exec(html)!;
     expect(html).toContain(`<p class="figure-description">${escapeHtml(system.title)}: ${operationCount} operations, `);
     expect(html).toContain('<h2 id="caught">');
     expect(html).toContain("<strong>violated</strong>");
