@@ -17,7 +17,7 @@ if (header !== columns.join("\t")) fail(1, `Expected the tab-separated columns $
 
 const pages = buildMarkdownPages(await readSiteBook(), readManuals());
 const entries = listSearchEntries(pages);
-const search = new SectionSearch().add(entries);
+const search = SectionSearch.fromEntries(entries);
 
 function resolveSection(id: string, line: number): string {
   const [page = "", anchor = ""] = id.split("#");

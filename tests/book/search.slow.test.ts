@@ -13,7 +13,7 @@ it("every answer and runbook has at least six questions in book/questions.yaml",
   expect(answers.filter(({ questions = [] }) => questions.length < 6).map(({ id }) => id)).toEqual([]);
 });
 
-const search = new SectionSearch().add(entries);
+const search = SectionSearch.fromEntries(entries);
 
 // An error that's no longer listed finds nothing, or an unrelated page.
 it("every released error is still listed", () => {

@@ -116,8 +116,9 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     expect(editorUrl).toMatch(/a-manual-failover\.md&.*basedOn/);
     await cy.goto("/edition/");
     expect(await cy.innerText("main")).toContain("1 change and adds 5 pages");
-    const index = (await (await cy.request.get("/search-index.json")).json()) as { handbook: unknown };
-    expect(JSON.stringify(index.handbook).includes("ZebraQueueStuck")).toBe(true);
+    await cy.keyboard.press("/");
+    await cy.keyboard.type("ZebraQueueStuck");
+    await cy.locator(".search-results a[href^='/pages/']").first().waitFor();
   });
 
   it("follows the first week through pages and chapters", async () => {

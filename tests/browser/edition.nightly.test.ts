@@ -254,8 +254,10 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
     });
     expect(await (await fetch(site!.url + runbookUrl)).text()).toContain("samarkand");
     expect(build()).toMatchObject({ status: 0 });
-    for (const file of [`${runbookUrl}index.html`, "search-index.json", "published/text.json"]) {
-      expect([read(file).includes("timbuktu"), read(file).includes("samarkand")]).toEqual([true, false]);
+    const searchFiles = readdirSync(join(buildDir, "search-index")).map((name) => `search-index/${name}`);
+    for (const files of [[`${runbookUrl}index.html`], searchFiles, ["published/text.json"]]) {
+      const text = files.map((file) => read(file)).join("");
+      expect([text.includes("timbuktu"), text.includes("samarkand")]).toEqual([true, false]);
     }
     expect(existsSync(join(buildDir, "pages", "_files"))).toBe(false);
   }, 600_000);

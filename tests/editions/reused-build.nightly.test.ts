@@ -36,7 +36,10 @@ function writeEdition(dir: string, version: number): readonly string[] {
   let draws = 0;
   const pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length, version, (draws += 1))]!;
   const markdown = chapters.map(({ id }) => read(siteDir, `${id}.md`)).join("");
-  const searchIndex = read(siteDir, "search-index.json");
+  const searchIndex = fs
+    .globSync("search-index/*", { cwd: siteDir })
+    .map((file) => read(siteDir, file))
+    .join("");
   const phrases: string[] = [];
   let unused = listAnswerPages(book);
   /** Picks an answer and one of its paragraphs, from a different chapter each time. */

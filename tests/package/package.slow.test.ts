@@ -16,14 +16,14 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { listSearchEntries } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries } from "@fieldbook/content/browser";
 import { runSystem } from "@fieldbook/engine";
 import { whyNoChromium } from "@fieldbook/publish/chromium";
 import { engineIdentity } from "@fieldbook/lab/node";
 import { release } from "@fieldbook/installation/release";
 import { findSystem } from "@fieldbook/systems";
 import { freePort, runProgram, startPostgres } from "@fieldbook/test-servers";
-import { decodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";
+import { decodeIndex, locateShippedIndex, readSiteTexts } from "../../packages/cli/src/commands/docs/index-file.ts";
 import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import { buildTarball, installTarball, tarball } from "../../tools/package/install-package.mjs";
 import { listLinkedFiles, listMarkdownFiles } from "../../tools/serving/linked-files.mjs";
@@ -127,14 +127,14 @@ it("answers a question offline, and prints the section", () => {
 it("has a search index that matches its version and its Markdown", () => {
   const installed = join(dir, "node_modules", "fieldbook");
   const { pages: markdown } = readDocs(installed);
-  const { path, siteEntriesPath } = locateShippedIndex(installed);
+  const { path, siteIndexDir } = locateShippedIndex(installed);
   const indexer = runFieldbook("--version").out.trim();
   const index = decodeIndex(readFileSync(path), {
     indexer,
     pages: markdown,
-    siteEntries: readFileSync(siteEntriesPath),
+    siteTexts: readSiteTexts(siteIndexDir),
   });
-  expect(index?.entries).toEqual(listSearchEntries(markdown));
+  expect(index).toEqual(indexEntries(listSearchEntries(markdown)));
 });
 
 it("has every manual, and every file that its Markdown links to", () => {

@@ -1,9 +1,9 @@
 // Builds the package into dist/, unless it's up to date. docs/contributing/releasing.md describes its layout.
-import { listSearchEntries, SectionIndex } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries } from "@fieldbook/content/browser";
 import { release } from "@fieldbook/installation/release";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, writeFileSync, globSync } from "node:fs";
-import { encodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";
+import { encodeIndex, locateShippedIndex, readSiteTexts } from "../../packages/cli/src/commands/docs/index-file.ts";
 import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import type { ShippedChunk } from "../../packages/site/src/build/bundles/bundler.ts";
 import { languages } from "../../packages/site/src/shared/i18n/ui-text.ts";
@@ -57,9 +57,9 @@ function dropDuplicateScripts(): void {
 /** Indexes the package's Markdown, which must not change afterward. */
 function writeDocsIndex(): void {
   const { pages } = readDocs(repoPath("dist"));
-  const index = new SectionIndex().add(listSearchEntries(pages));
-  const { path, siteEntriesPath } = locateShippedIndex(repoPath("dist"));
-  const inputs = { indexer: release, pages, siteEntries: readFileSync(siteEntriesPath) };
+  const index = indexEntries(listSearchEntries(pages));
+  const { path, siteIndexDir } = locateShippedIndex(repoPath("dist"));
+  const inputs = { indexer: release, pages, siteTexts: readSiteTexts(siteIndexDir) };
   writeFileSync(path, encodeIndex(index, inputs, "small"));
 }
 

@@ -19,7 +19,7 @@ const handbook = {
 };
 
 const search = (query: string, pages: Record<string, string>) =>
-  new SectionSearch().add(listSearchEntries(new Map(Object.entries({ ...handbook, ...pages })))).search(query);
+  SectionSearch.fromEntries(listSearchEntries(new Map(Object.entries({ ...handbook, ...pages })))).search(query);
 
 const company = {
   "pages/ledger": ours("Fail over the ledger database", "Use this when the primary is down."),

@@ -40,3 +40,11 @@ export function listExactNames(input: string): readonly ExactName[] {
   });
   return exact.slice(0, maxNames).map((name) => ({ ...name, isWholeQuery }));
 }
+
+export const isStopWord = (word: string): boolean => /^[a-z]+$/.test(word) && toTerms(word).length === 0;
+
+/** Lists the stop words that a text writes as acronyms, such as "IT," in lowercase. */
+export const listStopWordAcronyms = (text: string): readonly string[] =>
+  (foldText(text).match(/(?<![A-Za-z\d])[A-Z]{2,5}(?=s?(?![A-Za-z\d]))/g) ?? [])
+    .map((acronym) => acronym.toLowerCase())
+    .filter(isStopWord);

@@ -7,6 +7,7 @@ export interface ExcerptPart {
 }
 
 const maxLength = 200;
+const capturedWord = new RegExp(`(${wordPattern.source})`, "u");
 
 /** A run of Chinese or Japanese can be a whole sentence, so only its matching letters are marked. */
 const markLetters = (run: string, terms: readonly string[]): ExcerptPart[] =>
@@ -25,7 +26,7 @@ export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly E
   ];
   const markMatches = (text: string): readonly ExcerptPart[] =>
     text
-      .split(new RegExp(`(${wordPattern.source})`, "u"))
+      .split(capturedWord)
       .flatMap((part) =>
         unspacedLetter.test(part) ? markLetters(part, terms) : { text: part, isMatch: findTerms(part).length > 0 },
       );

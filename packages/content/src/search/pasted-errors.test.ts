@@ -11,7 +11,7 @@ const errors = {
   lock: "canceling statement due to lock timeout",
   replica: "You can't write against a read only replica",
 };
-const index = new SectionSearch().add(
+const index = SectionSearch.fromEntries(
   Object.entries(errors).flatMap(([name, error]) => [
     // By words alone, this section would win.
     { id: `lessons/${name}`, title: "", heading: error, text: `${error} orders ERROR FATAL` },
@@ -89,10 +89,10 @@ it("ranks an unlisted message as if it had no timestamp, address, or quoted name
 
 it("never matches a message that has only variable parts", () => {
   const entry = { id: "a/b", title: "", heading: "", text: "", errors: ["<anything>"] };
-  expect(new SectionSearch().add([entry]).search("anything")).toEqual([]);
+  expect(SectionSearch.fromEntries([entry]).search("anything")).toEqual([]);
 });
 
 it.each(["0.0.0.0", '"0.0.0.0"', "2024-07-19"])("finds %s when it's the whole query", (query) => {
   const entry = { id: "a/b", title: "Ports", heading: "Ports", text: "It has listened on 0.0.0.0 since 2024-07-19." };
-  expect(new SectionSearch().add([entry]).search(query)).toMatchObject([{ entry }]);
+  expect(SectionSearch.fromEntries([entry]).search(query)).toMatchObject([{ entry }]);
 });

@@ -1,15 +1,15 @@
 import SearchableMap from "minisearch/SearchableMap";
-import { splitWords, toTerms } from "./terms.ts";
+import { findRow, listRows } from "./stored-table.ts";
+import { parseFirstPosition, parseLengths, parsePostings } from "./stored-terms.ts";
+import type { Postings, StoredTerms } from "./stored-terms.ts";
+import { completeWord } from "./unfinished-words.ts";
 
 /** The usual BM25 constants: how fast repeats stop counting, and how much a text's length matters. */
 const k1 = 1.2;
 const b = 0.75;
 
-/** The positions of the texts that have a term, in order, and its count in each. Arrays fill much faster than a Map. */
-interface Postings {
-  readonly positions: number[];
-  readonly counts: number[];
-}
+/** A worker lives as long as its page, and each keystroke looks up new terms. */
+const maxCachedTerms = 1_000;
 
 /** The terms that count as one word of a query, each with a weight from 0 to 1. */
 export type Alternatives = ReadonlyMap<string, number>;
@@ -21,114 +21,86 @@ interface Match {
   readonly term: string;
 }
 
-/** A `TermIndex` as JSON. `gaps` and `counts` have one list for each term. */
-export interface StoredTerms {
-  readonly terms: readonly string[];
-  /** The differences between positions, which compress much better than the positions do. */
-  readonly gaps: readonly number[][];
-  readonly counts: readonly number[][];
-  readonly words: readonly string[];
-  readonly lengths: number[];
-}
-
-const toGaps = (positions: readonly number[]): number[] =>
-  positions.map((position, index) => position - (positions[index - 1] ?? 0));
-
-function toPositions(gaps: readonly number[]): number[] {
-  let position = 0;
-  return gaps.map((gap) => (position += gap));
+interface TermPart {
+  readonly stored: StoredTerms;
+  /** The position in the whole index of each of the part's texts, in ascending order. */
+  readonly positions: readonly number[];
 }
 
 /**
- * An inverted index with BM25 scores. MiniSearch's own scoring measures a text's length in distinct words, which ranks
- * long sections too high, so this uses only its term tree.
+ * An inverted index with BM25 scores. It sums its parts' statistics, so a score doesn't depend on how the texts are split.
+ * MiniSearch's own scoring measures a text's length in distinct words, which ranks long sections too high, so this uses
+ * only its term tree.
  */
 export class TermIndex {
-  readonly #terms = new Map<string, Postings>();
-  /** The lowercase words that differ from their stems. */
-  readonly #words: Set<string>;
-  /** Stemming every occurrence of a word would dominate the indexing time. */
-  readonly #postingsByWord = new Map<string, readonly Postings[]>();
-  readonly #lengths: number[];
-  #totalLength: number;
+  readonly #parts: readonly TermPart[];
+  readonly #words: readonly string[];
+  readonly #lengths: Float64Array;
+  readonly #meanLength: number;
+  readonly #postings = new Map<string, Postings>();
 
-  /** Takes ownership of the stored arrays. */
-  constructor(stored: StoredTerms = { terms: [], gaps: [], counts: [], words: [], lengths: [] }) {
-    for (const [index, term] of stored.terms.entries())
-      this.#terms.set(term, { positions: toPositions(stored.gaps[index]!), counts: stored.counts[index]! });
-    this.#words = new Set(stored.words);
-    this.#lengths = stored.lengths;
-    this.#totalLength = stored.lengths.reduce((sum, length) => sum + length, 0);
+  /** @param words Tables from `storeWords`. */
+  constructor(parts: readonly TermPart[], words: readonly string[] = []) {
+    this.#parts = parts;
+    this.#words = words;
+    const lengths = new Float64Array(parts.reduce((sum, { positions }) => sum + positions.length, 0));
+    for (const { stored, positions } of parts)
+      parseLengths(stored).forEach((length, index) => (lengths[positions[index]!] = length));
+    this.#lengths = lengths;
+    this.#meanLength = lengths.reduce((sum, length) => sum + length, 0) / lengths.length;
   }
 
-  toJSON(): StoredTerms {
-    const postings = [...this.#terms.values()];
-    return {
-      terms: [...this.#terms.keys()],
-      gaps: postings.map(({ positions }) => toGaps(positions)),
-      counts: postings.map(({ counts }) => counts),
-      words: [...this.#words],
-      lengths: this.#lengths,
-    };
-  }
-
-  /** Returns the postings of a new word's terms. */
-  #addWord(word: string): readonly Postings[] {
-    const terms = toTerms(word);
-    if (terms[0] !== word.toLowerCase()) this.#words.add(word.toLowerCase());
-    for (const term of terms) if (!this.#terms.has(term)) this.#terms.set(term, { positions: [], counts: [] });
-    const lists = terms.map((term) => this.#terms.get(term)!);
-    this.#postingsByWord.set(word, lists);
-    return lists;
-  }
-
-  /** Adds one text. A word counts as many times as its field's weight. */
-  add(fields: readonly (readonly [text: string, weight: number])[]): void {
-    const position = this.#lengths.length;
-    let length = 0;
-    for (const [text, weight] of fields) {
-      for (const word of splitWords(text)) {
-        const lists = this.#postingsByWord.get(word) ?? this.#addWord(word);
-        for (const { positions, counts } of lists) {
-          if (positions.at(-1) === position) counts[counts.length - 1]! += weight;
-          else {
-            positions.push(position);
-            counts.push(weight);
-          }
-        }
-        length += lists.length * weight;
-      }
+  #getPostings(term: string): Postings {
+    const cached = this.#postings.get(term);
+    if (cached !== undefined) return cached;
+    const counts = new Map<number, number>();
+    for (const { stored, positions } of this.#parts) {
+      const own = parsePostings(findRow(stored.terms, term) ?? "");
+      own.positions.forEach((position, index) => counts.set(positions[position]!, own.counts[index]!));
     }
-    this.#lengths.push(length);
-    this.#totalLength += length;
+    const positions = [...Uint32Array.from(counts.keys()).toSorted()];
+    const postings = { positions, counts: positions.map((position) => counts.get(position)!) };
+    if (this.#postings.size >= maxCachedTerms) this.#postings.clear();
+    this.#postings.set(term, postings);
+    return postings;
+  }
+
+  /** Returns the positions of the texts that have a term, in order. */
+  find(term: string): readonly number[] {
+    return this.#getPostings(term).positions;
   }
 
   has(term: string): boolean {
-    return this.#terms.has(term);
+    return this.find(term).length > 0;
+  }
+
+  /** Lists the terms with a prefix in the order that they first appear, which breaks ties the same way for any split. */
+  #listTerms(prefix: string): ReadonlySet<string> {
+    const found = this.#parts.flatMap(({ stored, positions }) =>
+      listRows(stored.terms, prefix).map(([term, row]) => ({ term, first: positions[parseFirstPosition(row)]! })),
+    );
+    return new Set(found.toSorted((left, right) => left.first - right.first).map(({ term }) => term));
   }
 
   /** Returns the term itself, or if no text has it, its completions and corrections. So "SLO" doesn't match "slow". */
   expand(term: string): readonly string[] {
-    if (this.#terms.has(term) || /^\d/.test(term)) return [term];
+    if (this.has(term) || /^\d/.test(term)) return [term];
     const maxEdits = term.length < 5 ? 0 : term.length < 8 ? 1 : 2;
-    // Typos are rare in the first two characters, and a difference there usually makes another word.
-    const start = term.slice(0, 2);
     const similar = new SearchableMap<true>();
-    for (const other of this.#terms.keys()) if (other.startsWith(start)) similar.set(other, true);
+    // Typos are rare in the first two characters, and a difference there usually makes another word.
+    for (const other of this.#listTerms(term.slice(0, 2))) similar.set(other, true);
     const spellings = [...similar.atPrefix(term).keys(), ...similar.fuzzyGet(term, maxEdits).keys()];
     if (spellings.length > 0) return [...new Set(spellings)];
-    // An unfinished word can be longer than its stem, as "replicatio" is.
-    const words = [...this.#words].filter((word) => word.startsWith(term));
-    return [...new Set(words.flatMap((word) => toTerms(word).slice(0, 1)))];
+    return completeWord(this.#words, term).toSorted(
+      (left, right) => (this.find(left)[0] ?? 0) - (this.find(right)[0] ?? 0) || (left < right ? -1 : 1),
+    );
   }
 
   /** Returns the inverse document frequency of the best alternatives. It's highest if no text has any. */
   getRarity(alternatives: Alternatives): number {
     const best = Math.max(...alternatives.values());
-    const positions = [...alternatives].flatMap(([term, weight]) =>
-      weight === best ? (this.#terms.get(term)?.positions ?? []) : [],
-    );
-    return this.toRarity(new Set(positions).size);
+    const lists = [...alternatives].flatMap(([term, weight]) => (weight === best ? [this.find(term)] : []));
+    return this.toRarity(lists.length === 1 ? lists[0]!.length : new Set(lists.flat()).size);
   }
 
   /** Returns the inverse document frequency of something that this many texts have. */
@@ -139,17 +111,16 @@ export class TermIndex {
   /** Scores each text by its best alternative. A rare correction doesn't score higher than a common one. */
   score(alternatives: Alternatives): readonly Match[] {
     const maxRarity = this.getRarity(alternatives);
-    const meanLength = this.#totalLength / this.#lengths.length;
     const matches = new Map<number, Match>();
     for (const [term, weight] of alternatives) {
-      const { positions = [], counts = [] } = this.#terms.get(term) ?? {};
+      const { positions, counts } = this.#getPostings(term);
       const rarity = Math.min(maxRarity, this.toRarity(positions.length));
-      for (const [index, position] of positions.entries()) {
+      positions.forEach((position, index) => {
         const count = counts[index]!;
-        const saturation = (count * (k1 + 1)) / (count + k1 * (1 - b + (b * this.#lengths[position]!) / meanLength));
-        const score = weight * rarity * saturation;
+        const lengthFactor = 1 - b + (b * this.#lengths[position]!) / this.#meanLength;
+        const score = weight * rarity * ((count * (k1 + 1)) / (count + k1 * lengthFactor));
         if (score > (matches.get(position)?.score ?? 0)) matches.set(position, { position, score, term });
-      }
+      });
     }
     return [...matches.values()];
   }

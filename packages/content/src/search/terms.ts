@@ -66,14 +66,27 @@ const caseBoundary = /(?<=[a-z\d])(?=[A-Z][a-z])|(?<=[A-Za-z][a-z]{2})(?=[A-Z]{2
 export const splitCamelCase = (word: string): string[] =>
   fullNames.has(word.toLowerCase()) ? [word] : word.split(caseBoundary);
 
-/** Returns a word's stems: none for a stop word, and both the whole and its parts for `maxRetries`. */
-export function toTerms(word: string): string[] {
+function stemWord(word: string): readonly string[] {
   if (unspacedLetter.test(word)) return toBigrams(word);
   const parts = splitCamelCase(word);
   return (parts.length > 1 ? [word, ...parts] : parts)
     .map(normalizeWord)
     .filter((part) => part !== "" && !stopWords.has(part))
     .map((part) => stemmer(aliases.get(part) ?? part));
+}
+
+/** Stemming every occurrence of a word would take most of the time for an index or an excerpt. */
+const termsByWord = new Map<string, readonly string[]>();
+const maxCachedWords = 50_000;
+
+/** Returns a word's stems: none for a stop word, and both the whole and its parts for `maxRetries`. */
+export function toTerms(word: string): readonly string[] {
+  const cached = termsByWord.get(word);
+  if (cached !== undefined) return cached;
+  if (termsByWord.size >= maxCachedWords) termsByWord.clear();
+  const terms = stemWord(word);
+  termsByWord.set(word, terms);
+  return terms;
 }
 
 const everydayTerms = new Set(

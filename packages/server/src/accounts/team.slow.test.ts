@@ -74,7 +74,7 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
       "/",
       "/operate/queues/",
       "/book.html",
-      "/search-index.json",
+      "/search-index/company-0.1a.json",
       "/llms.txt",
       "/pages/a/b.md",
       "/_astro/page.js",

@@ -1,4 +1,5 @@
-import { listSearchEntries, parseDocsBundle, parsePageList } from "@fieldbook/content/browser";
+import { listSearchEntries, parseDocsBundle, parsePageList, readPages } from "@fieldbook/content/browser";
+import type { CompletePart } from "@fieldbook/content/browser";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -26,7 +27,7 @@ function createSite(store: Store) {
   write("llms.txt", list);
   write("load/queues.md", "# Queues\n\n<!-- Company: Acme -->\n\nBound them.\n");
   write("load/caches.md", "# Caches\n\nExpire them.\n");
-  write("search-index.json", '{"handbook":[],"others":[]}');
+  write("search-index.json", '{"company":["built.json"]}');
   const identify = async ({ headers }: Request) => (headers.has("X-Anonymous") ? undefined : eve);
   const app = createApp(siteDir, createDiscussion({ store, siteDir, identify, localOnly: true }));
   const get = async (file: string, headers = {}) => app.request(`/${file}`, { headers });
@@ -57,10 +58,11 @@ describeEachStore(({ open }) => {
     await updateThread(store, eve, id, 1, { outcome: "accepted" });
     expect(await find("Decided: Use SQS.", id)).toEqual([...files, `threads/${id}.md`]);
     expect(await read("load/queues.md")).toMatch(/^# Queues\n\n<!-- Company: Acme -->\n\n\*\*Accepted decision:/);
-    expect(JSON.parse(await read("search-index.json"))).toMatchObject({
-      handbook: [{ id: `threads/${id}`, company: "Acme", lead: expect.stringMatching(/^Decided.* by Eve/) as string }],
-      others: [],
-    });
+    const { decisions, ...built } = JSON.parse(await read("search-index.json")) as { decisions: CompletePart };
+    expect(built).toEqual({ company: ["built.json"] });
+    expect(readPages(decisions).flatMap(({ entries }) => entries)).toMatchObject([
+      { id: `threads/${id}`, company: "Acme", lead: expect.stringMatching(/^Decided.* by Eve/) as string },
+    ]);
     for (const text of ["A reply", "Proposed"]) expect(await find(text, id)).toEqual([]);
     for (const headers of [{ "X-Anonymous": "1" }, { Host: "other.example" }])
       expect(await find("SQS", id, headers)).toEqual([]);

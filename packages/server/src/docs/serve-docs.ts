@@ -1,6 +1,11 @@
 /** Adds accepted decisions to the built site's search index and Markdown, so that accepting one needs no rebuild. */
-import { docsBundleFile, formatDocsBundle, listSearchEntries, parsePageList } from "@fieldbook/content/browser";
-import type { SearchEntry } from "@fieldbook/content/browser";
+import {
+  docsBundleFile,
+  formatDocsBundle,
+  indexEntries,
+  listSearchEntries,
+  parsePageList,
+} from "@fieldbook/content/browser";
 import type { MiddlewareHandler } from "hono";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
@@ -47,8 +52,9 @@ function renderFile(file: string, decisions: readonly AcceptedDecision[], option
   if (file === listFile) return addDecisionList(list, decisions, company, options.publicUrl);
   const pages = new Map(decisions.map((item) => [getDecisionId(item), formatDecisionPage(item, company)]));
   if (file === indexFile) {
-    const index = JSON.parse(read(file)) as { readonly handbook: readonly SearchEntry[] };
-    return JSON.stringify({ ...index, handbook: [...listSearchEntries(pages), ...index.handbook] });
+    // The decisions go in this response, so that no other URL has to check who may read them.
+    const manifest = JSON.parse(read(file)) as object;
+    return JSON.stringify({ ...manifest, decisions: indexEntries(listSearchEntries(pages)) });
   }
   if (file === docsBundleFile) {
     for (const [id, name] of files) pages.set(id, addOutcomes(id, read(name), decisions));

@@ -10,8 +10,13 @@ const normalize = (text: string): string =>
     .trim()
     .toLowerCase();
 
+/** Compiling a Unicode pattern is slow, and this rules out most terms without one. */
+const hasLetters = (text: string, term: string): boolean =>
+  (term.toLowerCase().match(/[a-z\d]+/g) ?? []).every((letters) => text.toLowerCase().includes(letters));
+
 /** Whether `term` appears as a whole word or phrase. */
 export const containsWord = (text: string, term: string): boolean =>
+  hasLetters(text, term) &&
   new RegExp(
     `(?<![\\p{L}\\p{N}])${escapeRegExp(normalizeApostrophes(term)).replaceAll(" ", "\\s+")}(?![\\p{L}\\p{N}])`,
     "iu",

@@ -1,12 +1,12 @@
-import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries, openPart, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeIndex, encodeIndex } from "./index-file.ts";
 
 type Pages = ReadonlyMap<string, string>;
 
-const build = (pages: Pages) => new SectionIndex().add(listSearchEntries(pages));
-const toSiteEntries = (pages: Pages) => Buffer.from(JSON.stringify({ handbook: listSearchEntries(pages) }));
+const build = (pages: Pages) => indexEntries(listSearchEntries(pages));
+const toSiteTexts = (pages: Pages) => [Buffer.from(JSON.stringify(build(pages).texts))];
 
 const words =
   `replication|replicas|retry|maxRetries|health check|postmortem|is down|IT|max_conn|__proto__|constructor|503
@@ -32,11 +32,12 @@ it("gives the same results as a fresh index, whichever entries the site has", ()
   fc.assert(
     fc.property(fc.array(page, { maxLength: 4 }), fc.nat(4), queries, (texts, sitePages, questions) => {
       const pages = new Map(texts.map((text, index) => [`pages/page-${index}`, text]));
-      const siteEntries =
-        sitePages === 0 ? undefined : toSiteEntries(new Map([...pages].slice(0, sitePages).toReversed()));
-      const inputs = { indexer: "1", pages, siteEntries };
-      const stored = new SectionSearch(decodeIndex(encodeIndex(build(pages), inputs, "fast"), inputs));
-      const fresh = new SectionSearch(build(pages));
+      const siteTexts = sitePages === 0 ? undefined : toSiteTexts(new Map([...pages].slice(0, sitePages).toReversed()));
+      const inputs = { indexer: "1", pages, siteTexts };
+      const decoded = decodeIndex(encodeIndex(build(pages), inputs, "fast"), inputs)!;
+      expect(decoded).toEqual(build(pages));
+      const stored = new SectionSearch(new SectionIndex([[openPart(decoded)]]));
+      const fresh = SectionSearch.fromEntries(listSearchEntries(pages));
       for (const question of questions) {
         const hits = stored.search(question);
         expect(hits).toEqual(fresh.search(question));
@@ -50,7 +51,7 @@ it("gives the same results as a fresh index, whichever entries the site has", ()
 
 const text = "# Retries\n\nRetry 2 times.\n";
 const pages = new Map([["a", text]]);
-const inputs = { indexer: "1", pages, siteEntries: toSiteEntries(pages) };
+const inputs = { indexer: "1", pages, siteTexts: toSiteTexts(pages) };
 const bytes = encodeIndex(build(pages), inputs, "small");
 
 it.each([
@@ -58,14 +59,14 @@ it.each([
   ["an edit of the same length", { pages: new Map([["a", text.replace("2", "3")]]) }],
   ["a renamed page", { pages: new Map([["b", text]]) }],
   ["an added page", { pages: new Map([...pages, ["b", ""]]) }],
-  ["another site", { siteEntries: toSiteEntries(new Map()) }],
-  ["a missing site", { siteEntries: undefined }],
+  ["another site", { siteTexts: toSiteTexts(new Map()) }],
+  ["a missing site", { siteTexts: undefined }],
 ])("rejects an index given %s", (_, change) => {
   expect(decodeIndex(bytes, { ...inputs, ...change })).toBeUndefined();
 });
 
 it("rejects a file that's truncated or damaged at any byte", () => {
-  expect(decodeIndex(bytes, inputs)?.entries).toEqual(listSearchEntries(pages));
+  expect(decodeIndex(bytes, inputs)).toEqual(build(pages));
   for (const [offset, byte] of bytes.entries()) {
     expect(decodeIndex(bytes.subarray(0, offset), inputs)).toBeUndefined();
     expect(decodeIndex(Buffer.from(bytes.with(offset, byte ^ 1)), inputs)).toBeUndefined();

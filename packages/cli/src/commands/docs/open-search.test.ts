@@ -1,9 +1,9 @@
-import { listSearchEntries, SectionIndex } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries } from "@fieldbook/content/browser";
 import { existsSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
-import { encodeIndex, locateShippedIndex } from "./index-file.ts";
+import { encodeIndex, locateShippedIndex, readSiteTexts } from "./index-file.ts";
 import { openSearch } from "./open-search.ts";
 import { identifyIndexer } from "./own-docs.ts";
 import { createDocs, createUser, startSite } from "./site.fixture.ts";
@@ -55,12 +55,13 @@ it("doesn't use or replace a package's damaged index", () => {
 it("uses a package's index only if this version built it", () => {
   const docs = createDocs("twice");
   // The index has a word that the pages lack, so a hit shows that it wasn't rebuilt.
-  const entries = listSearchEntries(createDocs("later").pages);
-  const siteEntriesPath = writeTempFile("shipped/entries.json", JSON.stringify({ handbook: entries }));
-  const indexFile = { kind: "shipped", path: join(dir, "shipped", "index"), siteEntriesPath } as const;
+  const index = indexEntries(listSearchEntries(createDocs("later").pages));
+  writeTempFile("shipped/site/stock-text.1.json", JSON.stringify(index.texts));
+  const siteIndexDir = join(dir, "shipped", "site");
+  const indexFile = { kind: "shipped", path: join(dir, "shipped", "index"), siteIndexDir } as const;
   const searchIndexFrom = (indexer: string) => {
-    const inputs = { indexer, pages: docs.pages, siteEntries: readFileSync(siteEntriesPath) };
-    writeFileSync(indexFile.path, encodeIndex(new SectionIndex().add(entries), inputs, "fast"));
+    const inputs = { indexer, pages: docs.pages, siteTexts: readSiteTexts(siteIndexDir) };
+    writeFileSync(indexFile.path, encodeIndex(index, inputs, "fast"));
     return openSearch({ ...docs, indexFile }).search("later");
   };
   expect(searchIndexFrom(identifyIndexer())).toHaveLength(1);

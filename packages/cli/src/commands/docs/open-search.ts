@@ -1,7 +1,8 @@
 /** Reuses a stored index, because building one takes most of a query's time. */
-import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries, openPart, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
+import type { CompletePart } from "@fieldbook/content/browser";
 import { readFileSync } from "node:fs";
-import { decodeIndex, encodeIndex } from "./index-file.ts";
+import { decodeIndex, encodeIndex, readSiteTexts } from "./index-file.ts";
 import { identifyIndexer } from "./own-docs.ts";
 import { writePrivateFile } from "./private-files.ts";
 import type { Docs } from "./read-docs.ts";
@@ -15,14 +16,13 @@ function tryFileAccess<Result>(access: () => Result): Result | undefined {
   }
 }
 
-const tryToRead = (path: string): Buffer | undefined => tryFileAccess(() => readFileSync(path));
-
-function loadIndex({ pages, indexFile }: Docs): SectionIndex {
-  const build = () => new SectionIndex().add(listSearchEntries(pages));
+function loadIndex({ pages, indexFile }: Docs): CompletePart {
+  const build = () => indexEntries(listSearchEntries(pages));
   if (indexFile === undefined) return build();
-  const siteEntries = indexFile.kind === "shipped" ? tryToRead(indexFile.siteEntriesPath) : undefined;
-  const inputs = { indexer: identifyIndexer(), pages, siteEntries };
-  const bytes = tryToRead(indexFile.path);
+  const siteTexts =
+    indexFile.kind === "shipped" ? tryFileAccess(() => readSiteTexts(indexFile.siteIndexDir)) : undefined;
+  const inputs = { indexer: identifyIndexer(), pages, siteTexts };
+  const bytes = tryFileAccess(() => readFileSync(indexFile.path));
   const stored = bytes && decodeIndex(bytes, inputs);
   if (stored !== undefined) return stored;
   const index = build();
@@ -33,4 +33,5 @@ function loadIndex({ pages, indexFile }: Docs): SectionIndex {
   return index;
 }
 
-export const openSearch = (docs: Docs): SectionSearch => new SectionSearch(loadIndex(docs));
+export const openSearch = (docs: Docs): SectionSearch =>
+  new SectionSearch(new SectionIndex([[openPart(loadIndex(docs))]]));

@@ -76,7 +76,7 @@ const formatManual = (manual: Manual): string =>
   isForReaders(manual) ? manual.markdown : `${manual.markdown}\n${unsearchedMark}`;
 
 /** Lists an edition's ordinary pages, and the chapters that it wrote or changed a passage in. */
-const listCompanyPages = (book: SiteBook): readonly Chapter[] => [
+export const listCompanyPages = (book: SiteBook): readonly Chapter[] => [
   ...book.pages,
   ...listChaptersInOrder(book).filter(
     ({ isEditionPage, blocks }) => isEditionPage ?? blocks.some(({ override }) => override),

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { OfflineSite } from "../../features/reading/offline-cache.ts";
+import { indexDir } from "../../features/search/index-files.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { bundle, hashedDir, sourcePath } from "../bundles/bundler.ts";
 import { escapeHtml } from "../html.ts";
@@ -13,7 +14,7 @@ const shouldCache = (file: string): boolean =>
 /** Bundles `features/reading/service-worker.ts` for one version of the site. */
 export async function generateWorkerSource(built: Pick<OfflineSite, "version" | "files" | "bytes">): Promise<string> {
   const label = `<p class="offline-copy" data-search-ignore>${escapeHtml(uiText.offlineCopy("{date}"))}</p>`;
-  const site: OfflineSite = { ...built, hashedDir, label };
+  const site: OfflineSite = { ...built, hashedDirs: [hashedDir, indexDir], label };
   const [worker] = await bundle("offline", sourcePath("features/reading/service-worker.ts"), [], { format: "iife" });
   return `const offlineSite = ${JSON.stringify(site)};\n${worker!.code}`;
 }

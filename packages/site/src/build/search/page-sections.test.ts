@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createSiteSearch } from "../../features/search/site-search.ts";
+import { createSearchInMemory } from "./in-memory-search.fixture.ts";
 import { splitHtml } from "./page-sections.ts";
 
 const others = splitHtml(
@@ -15,8 +15,8 @@ it("splits a page's main text at its headings", () => {
   ]);
 });
 
-it("lists the handbook's sections first, unless the query names a topic or a page", async () => {
-  const search = await createSiteSearch({
+it("lists the handbook's sections first, unless the query names a topic or a page", () => {
+  const search = createSearchInMemory({
     handbook: [{ id: "a/b#c", title: "Consensus", heading: "Elections", text: "Raft has one leader." }],
     others,
     keywords: [{ typed: ["leader"], title: "Leader", url: "/glossary/#leader", description: "" }],
@@ -42,8 +42,8 @@ const answer = {
   errors: ["no leader"],
 };
 
-it("puts a pasted error's answer ahead of a topic, and links to the answer's page", async () => {
-  const search = await createSiteSearch({
+it("puts a pasted error's answer ahead of a topic, and links to the answer's page", () => {
+  const search = createSearchInMemory({
     handbook: [answer],
     others,
     keywords: [{ typed: ["no leader"], title: "Raft", url: "/a/b/", description: "" }],
@@ -55,8 +55,8 @@ it("puts a pasted error's answer ahead of a topic, and links to the answer's pag
   ]);
 });
 
-it("puts a company's page ahead of a topic, with the company's name", async () => {
-  const search = await createSiteSearch({
+it("puts a company's page ahead of a topic, with the company's name", () => {
+  const search = createSearchInMemory({
     handbook: [answer, { id: "pages/raft", title: "Raft", heading: "Raft", text: "Ask us.", company: "Acme" }],
     others,
     keywords: [{ typed: ["raft"], title: "Raft", url: "/a/b/", description: "" }],
@@ -67,8 +67,8 @@ it("puts a company's page ahead of a topic, with the company's name", async () =
   ]);
 });
 
-it("only falls back to a phrase's words if no kind of page has it", async () => {
-  const search = await createSiteSearch({ handbook: [answer], others, keywords: [] });
+it("only falls back to a phrase's words if no kind of page has it", () => {
+  const search = createSearchInMemory({ handbook: [answer], others, keywords: [] });
   expect(search('"elect a leader"')).toMatchObject({ results: [{ url: "/lab/raft/" }], lacksPhrase: false });
   expect(search('"leader elect"')).toMatchObject({
     results: [{ url: "/a/b/#c" }, { url: "/lab/raft/" }],
@@ -76,8 +76,8 @@ it("only falls back to a phrase's words if no kind of page has it", async () => 
   });
 });
 
-it("shows an override with the sections and topics of its chapter only", async () => {
-  const search = await createSiteSearch({
+it("shows an override with the sections and topics of its chapter only", () => {
+  const search = createSearchInMemory({
     handbook: [
       { ...answer, errors: [], company: "Acme", isOverride: true, change: "Wait." },
       { id: "a/b#d", title: "Raft", heading: "Quorum", text: "Most nodes." },
@@ -98,10 +98,10 @@ it("shows an override with the sections and topics of its chapter only", async (
 it.each([
   ["handbook", "company", "Quorum", "Notes"],
   ["company", "handbook", "Notes", "Quorum"],
-])("starts with the %s group, and still lists the rest of the %s results", async (first, second, stock, own) => {
+])("starts with the %s group, and still lists the rest of the %s results", (first, second, stock, own) => {
   const createPages = (dir: string, title: string) =>
     Array.from({ length: 12 }, (_, id) => ({ id: `${dir}/${id}`, title, heading: title, text: "A quorum." }));
-  const search = await createSiteSearch({
+  const search = createSearchInMemory({
     handbook: [...createPages("a", stock), ...createPages("pages", own).map((page) => ({ ...page, company: "Acme" }))],
     others: [],
     keywords: [],
@@ -112,8 +112,8 @@ it.each([
   expect(results.filter(({ company }) => company === undefined)).toHaveLength(10);
 });
 
-it("keeps a named topic ahead of a company's weak match", async () => {
-  const search = await createSiteSearch({
+it("keeps a named topic ahead of a company's weak match", () => {
+  const search = createSearchInMemory({
     handbook: [{ id: "pages/lunch", title: "Lunch", heading: "Lunch", text: "Split the bill.", company: "Acme" }],
     others: [],
     keywords: [{ typed: ["split brain"], title: "Fencing", url: "/a/b/", description: "" }],
@@ -121,19 +121,13 @@ it("keeps a named topic ahead of a company's weak match", async () => {
   expect(search("split brain").results.map(({ url }) => url)).toEqual(["/a/b/", "/pages/lunch/"]);
 });
 
-it("offers the emergencies when nothing matches", async () => {
+it("offers the emergencies when nothing matches", () => {
   const emergencies = [{ title: "Emergencies", url: "/answers/#emergencies" }];
-  const search = await createSiteSearch({ handbook: [answer], others, keywords: [], emergencies });
+  const search = createSearchInMemory({ handbook: [answer], others, keywords: [], emergencies });
   expect(search("xylophone")).toMatchObject({ results: [], isWeak: true, emergencies });
 });
 
-it("finds every section of an index that's built in several steps", async () => {
-  const handbook = Array.from({ length: 120 }, (_, id) => ({ id: `a/${id}`, title: "", heading: "", text: `w${id}x` }));
-  const search = await createSiteSearch({ handbook, others: [], keywords: [] });
-  expect(handbook.filter(({ id, text }) => search(text).results[0]?.url !== `/${id}/`)).toEqual([]);
-});
-
-it("offers triage with an emergency, unless it's a result or an edition hides it", async () => {
+it("offers triage with an emergency, unless it's a result or an edition hides it", () => {
   const index = {
     handbook: [
       { id: "a/b#paged", title: "B", heading: "Paged", text: "Acknowledge any outage.", isEmergency: true },
@@ -144,21 +138,21 @@ it("offers triage with an emergency, unless it's a result or an edition hides it
     keywords: [{ typed: ["enospc"], title: "Full", url: "/answers/disk/#cleanup", description: "" }],
     answerUrls: { "a/b#paged": "/answers/paged/", "a/b#disk": "/answers/disk/" },
   };
-  const search = await createSiteSearch({ ...index, triageUrl: "/answers/paged/" });
+  const search = createSearchInMemory({ ...index, triageUrl: "/answers/paged/" });
   const isOffered = (query: string): boolean => search(query).triageUrl === "/answers/paged/";
   expect(["volume", "enospc", "outage", "headroom"].filter(isOffered)).toEqual(["volume", "enospc"]);
-  expect((await createSiteSearch(index))("volume")).toEqual({ ...search("volume"), triageUrl: undefined });
+  expect(createSearchInMemory(index)("volume")).toEqual({ ...search("volume"), triageUrl: undefined });
 });
 
-it("doesn't call a name in a code block a weak match", async () => {
+it("doesn't call a name in a code block a weak match", () => {
   const gateway = { id: "pages/gateway", title: "Gateway", heading: "Gateway", text: "Drain it.", code: "zanzibarctl" };
-  const search = await createSiteSearch({ handbook: [answer, gateway], others, keywords: [] });
+  const search = createSearchInMemory({ handbook: [answer, gateway], others, keywords: [] });
   expect(search("zanzibarctl")).toMatchObject({ results: [{ url: "/pages/gateway/" }], isWeak: false });
 });
 
-it("shows who an emergency is for, and none of its instructions", async () => {
+it("shows who an emergency is for, and none of its instructions", () => {
   const advice = { text: "Grow the volume.", lead: "Grow the volume.", warning: "Warning: Keep the WAL." };
-  const search = await createSiteSearch({
+  const search = createSearchInMemory({
     handbook: [
       { id: "a/b#disk", title: "B", heading: "Full", ...advice },
       { id: "a/b#slots", title: "B", heading: "Slots", text: "Drop the slot on that volume." },
@@ -186,8 +180,8 @@ it("shows who an emergency is for, and none of its instructions", async () => {
   });
 });
 
-it("says that a runbook's test is overdue, whether its text or a keyword matches", async () => {
-  const search = await createSiteSearch({
+it("says that a runbook's test is overdue, whether its text or a keyword matches", () => {
+  const search = createSearchInMemory({
     handbook: [{ ...answer, testStatus: "Due by 2020.", testDue: "2020-01-01" }],
     others: [],
     keywords: [{ typed: ["quorum"], title: "Quorum", url: "/a/b/#c", description: "" }],

@@ -1,7 +1,8 @@
-import { reuse } from "@fieldbook/content/browser";
+import { getPageId, reuse } from "@fieldbook/content/browser";
 import type { SearchEntry } from "@fieldbook/content/browser";
 import type { Element, Nodes } from "hast";
 import { fromHtml } from "hast-util-from-html";
+import type { KeywordResult } from "../../features/search/keyword-result.ts";
 
 const unsearchedTags = new Set([
   "button",
@@ -52,3 +53,14 @@ function splitMain(page: string, main: string): readonly SearchEntry[] {
     text: tidy(text),
   }));
 }
+
+/** Returns a result for each page's title, given the pages' sections. */
+export const listNamedPages = (sections: readonly SearchEntry[]): readonly KeywordResult[] =>
+  sections
+    .filter(({ id }) => id === getPageId(id))
+    .map(({ id, title, text }) => ({
+      typed: [title.toLowerCase()],
+      title,
+      url: `/${id}/`,
+      description: text.split("\n")[0]!,
+    }));

@@ -7,8 +7,8 @@ export interface OfflineSite {
   readonly files: readonly string[];
   /** Their total size, uncompressed. */
   readonly bytes: number;
-  /** The directory of files that never change. */
-  readonly hashedDir: string;
+  /** The directories of files that never change. */
+  readonly hashedDirs: readonly string[];
   /** The HTML that labels a cached page. `{date}` stands for the day that it was cached. */
   readonly label: string;
 }

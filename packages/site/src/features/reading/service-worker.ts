@@ -24,7 +24,7 @@ const paths = new Set(files);
 const toPath = (url: string): string => new URL(url, location.href).pathname.replace("/index.html", "/");
 
 /** A hashed file never changes. A cached page from an earlier version may ask for one that this version doesn't list. */
-const isHashed = (path: string): boolean => path.startsWith(`${root}${site.hashedDir}/`);
+const isHashed = (path: string): boolean => site.hashedDirs.some((dir) => path.startsWith(`${root}${dir}/`));
 
 async function getStatus(): Promise<Reply> {
   const saved = await findSavedCache();

@@ -1,25 +1,19 @@
 /** Searches the site and the discussion, and renders the results in the search dialog. */
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { isStaticSite, siteUrl } from "../../shared/site-root.ts";
-import { createSiteSearch } from "./site-search.ts";
-import type { SearchIndex, SiteLink, SiteResult, SiteResults, SiteSearch } from "./site-search.ts";
+import { isStaticSite } from "../../shared/site-root.ts";
+import { searchSite } from "./search-client.ts";
+import type { SearchOutcome } from "./search-engine.ts";
+import type { SiteLink, SiteResult } from "./site-search.ts";
 
 const debounceMs = 150;
 /** Repeating a whole pasted log would push the results off the screen. */
 const maxEchoLength = 60;
 const maxExpandedOverrides = 3;
 
-async function loadSearch(): Promise<SiteSearch> {
-  const response = await fetch(siteUrl("/search-index.json"));
-  if (!response.ok) throw new Error(response.statusText);
-  return createSiteSearch((await response.json()) as SearchIndex);
-}
-
 export class SearchResults {
   readonly #input: HTMLInputElement;
   readonly #count: HTMLElement;
   readonly #results: HTMLElement;
-  #loading: Promise<SiteSearch> | undefined;
   #latestRequest = 0;
 
   constructor(dialog: HTMLDialogElement) {
@@ -60,16 +54,16 @@ export class SearchResults {
   async #search(): Promise<void> {
     const input = this.#input.value.trim();
     const request = (this.#latestRequest += 1);
-    const pause = new Promise((resolve) => void setTimeout(resolve, debounceMs));
     if (input !== "" && this.#count.textContent === "") this.#count.textContent = uiText.searching;
     try {
-      const [search] = await Promise.all([(this.#loading ??= loadSearch()), pause]);
-      if (request !== this.#latestRequest) return;
-      this.#show(input, search(input));
+      if (input !== "") await new Promise((resolve) => void setTimeout(resolve, debounceMs));
+      const outcome = request === this.#latestRequest ? await searchSite(input) : undefined;
+      if (outcome === undefined || request !== this.#latestRequest) return;
+      this.#show(input, outcome);
       const found = input === "" ? undefined : await findThreads(input);
       if (found !== undefined && request === this.#latestRequest) this.#showThreads(input, found);
     } catch {
-      this.#loading = undefined;
+      if (request !== this.#latestRequest) return;
       this.#results.replaceChildren();
       this.#count.textContent = uiText.searchFailed;
     }
@@ -86,7 +80,7 @@ export class SearchResults {
     this.#results.append(...addGroupTitle(uiText.discussion, threads.map(renderThreadItem)));
   }
 
-  #show(input: string, { results, isWeak, lacksPhrase, emergencies, triageUrl }: SiteResults): void {
+  #show(input: string, { results, isWeak, lacksPhrase, lacksText, emergencies, triageUrl }: SearchOutcome): void {
     const hadFocus = this.#results.contains(document.activeElement);
     this.#results.replaceChildren(...renderGroups(results));
     if (hadFocus) (this.#results.querySelector("a") ?? this.#input).focus();
@@ -97,7 +91,8 @@ export class SearchResults {
     else if (isWeak)
       this.#count.replaceChildren(createText("strong", uiText.weakResults), " ", ...offerEmergencies(emergencies));
     else this.#count.textContent = lacksPhrase ? "" : uiText.bestResults(results.length, query);
-    if (lacksPhrase) this.#count.prepend(uiText.phraseNotFound, " ");
+    // Without the text, there's no telling whether a phrase is in it.
+    if (lacksText || lacksPhrase) this.#count.prepend(lacksText ? uiText.searchLacksText : uiText.phraseNotFound, " ");
     // The notices for a weak match and for no results already link to the emergencies.
     const offersEmergencies = isWeak || results.length === 0;
     if (!offersEmergencies && emergencies.length > 0) this.#count.append(" ", renderTriageLine(emergencies, triageUrl));

@@ -30,6 +30,7 @@ export const german: UiText = {
   searchHandbook: "Das Handbuch durchsuchen",
   searchTerms: "Frage oder Fehlermeldung",
   close: "Schließen",
+  searchLacksText: "Ein Teil des Textes konnte nicht geladen werden. Auszüge und genaue Treffer können fehlen.",
   searchFailed: "Das Suchverzeichnis konnte nicht geladen werden. Laden Sie die Seite neu.",
   noResults: (query) => `Zu „${query}“ wurde nichts gefunden.`,
   weakResults: "Kein guter Treffer.",
