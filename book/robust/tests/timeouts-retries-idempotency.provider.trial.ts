@@ -1,6 +1,8 @@
 import { trial } from "@fieldbook/test-servers";
 import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { runCurl, startMockServer } from "../../tests/curl.fixture.ts";
 import type { Behavior } from "../../tests/curl.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";
@@ -34,12 +36,15 @@ async function testCdn(context: TrialContext): Promise<void> {
 export default trial({
   tools: ["curl"],
   async run(context) {
-    const command = quoteRunbook(context, page)("curl -i -m 10 -H 'HEADER' URL");
+    const command = quoteRunbook(context, page)("curl -i -m 10 -H @HEADER_FILE URL");
     let behavior: Behavior = 200;
     const provider = await startMockServer(({ authorization }) => (authorization === undefined ? 401 : behavior));
     const host = `127.0.0.1:${provider.port}`;
-    const probe = async (header = credentials): Promise<string> =>
-      runCurl(command.replace("HEADER", header).replace("URL", `http://${host}/status`));
+    const headerFile = join(context.dir, "header");
+    const probe = async (header = credentials): Promise<string> => {
+      writeFileSync(headerFile, `${header}\n`);
+      return runCurl(command.replace("URL", `http://${host}/status`).replace("HEADER_FILE", headerFile));
+    };
     try {
       for (const [name, status] of Object.entries(statuses)) {
         await context.testCase(name, async () => {
@@ -58,10 +63,14 @@ export default trial({
         assert.match(await probe(), /timed out after 1\d{4} /u);
         return "it times out after ten seconds";
       });
+      await context.testCase("The provider hangs, and step 2 leaves out the credentials", async () => {
+        assert.equal(await probe("Accept: */*"), "401");
+        return "the gateway responds on the same network, so the network isn't blamed";
+      });
       await context.testCase("The command only reads", () => {
         assert.deepEqual(
           provider.requests,
-          Array.from({ length: 5 }, () => `GET ${host}`),
+          Array.from({ length: 6 }, () => `GET ${host}`),
         );
         return "each run sends one GET";
       });
