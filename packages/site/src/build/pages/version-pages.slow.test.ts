@@ -49,6 +49,14 @@ describe("a chapter with a history", () => {
     expect(html).toContain("<p>&lt;say&gt; more");
   });
 
+  it("keeps a revision's anchor when a newer one is added", () => {
+    const listAnchors = (text: string) =>
+      buildVersionPage(chapter, readChapterHistory(dir, "queues.md", text)).html.match(/(?<=<h2 id=")[^"]+/g);
+    const anchor = `version-${git("rev-parse", "HEAD").slice(0, 9)}`;
+    expect(listAnchors(`${opening}\n\nBusy is very slow.\n`)).toEqual([anchor]);
+    expect(listAnchors("Different text.")).toEqual(["version-uncommitted", anchor]);
+  });
+
   it("treats uncommitted text as the newest version", () => {
     const versions = readChapterHistory(dir, "queues.md", "Different text.");
     expect(versions).toHaveLength(3);

@@ -57,7 +57,8 @@ interface Comparison {
 function renderComparison({ after, before, rows }: Comparison, index: number): string {
   const changed = rows.filter(({ kind }) => kind !== "same").length;
   const commits = `${before.commit ?? ""} → ${after.commit ?? "not committed"}`;
-  return `<h2 id="version-${index + 1}">${getName(before)} → ${getName(after)}</h2>
+  // A position in the list would point at another change after the next commit.
+  return `<h2 id="version-${after.commit ?? "uncommitted"}">${getName(before)} → ${getName(after)}</h2>
 <p>${escapeHtml(after.subject.replace(/^[a-z]+(?:\([^)]*\))?!?: (.)/, (_, first: string) => first.toUpperCase()))} <span class="versions-gap">${commits}; ${changed} of ${rows.length} blocks.</span></p>
 <details${index === 0 ? " open" : ""}><summary>Before and after</summary>
 ${renderRows(rows)}
