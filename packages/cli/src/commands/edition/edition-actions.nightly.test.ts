@@ -87,3 +87,16 @@ it("says that pinning won't fix an entry for a cut heading", { timeout: 120_000 
   const { code, out } = await runFieldbook("edition", "status", join(dir, "cut"));
   expect([code, out]).toEqual([1, expect.stringContaining("Remove it, or choose another target.")]);
 });
+
+it("prints a command that clears a base edition's outdated override", { timeout: 240_000 }, async () => {
+  const entry =
+    "blocks:\n  - { hide: physics/logs-and-queues#should-i-use-kafka-a-message-queue-or-a-database-table, why: Ours., pin: aaaaaaaaaaaa }\n";
+  writeTempFile("layers/corp/edition.yaml", `title: Corp\nowner: Us\nbase: fieldbook\n${entry}`);
+  writeTempFile("layers/team/edition.yaml", "title: Team\nowner: Us\nbase: corp\n");
+  const team = join(dir, "layers/team");
+  const { code, out } = await runFieldbook("edition", "status", team);
+  const paths = [...out.matchAll(/fieldbook edition pin (\S+)/g)].map(([, path]) => path!);
+  expect([code, paths.map((path) => basename(path))]).toEqual([1, ["corp"]]);
+  await runFieldbook("edition", "pin", paths[0]!);
+  expect((await runFieldbook("edition", "status", team)).code).toBe(0);
+});

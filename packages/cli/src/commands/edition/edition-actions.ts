@@ -2,7 +2,7 @@ import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, ContentError, formatWarning, suggestNames, pinEdition } from "@fieldbook/content";
 import type { Book, EditionBook, Override } from "@fieldbook/content";
 import { failsStrict, formatNotices, isOutdated } from "@fieldbook/content/browser";
-import { pluralize } from "@fieldbook/kernel/internal";
+import { pluralize, quoteForShell } from "@fieldbook/kernel/internal";
 import { isProved } from "@fieldbook/lab";
 import {
   getEditionEvidenceDir,
@@ -11,6 +11,7 @@ import {
   readEditionBook,
   readSiteBook,
 } from "@fieldbook/site/static";
+import { basename, relative } from "node:path";
 import { loadClaims } from "../../load-claims.ts";
 import type { ExitStatus } from "../../command-line.ts";
 import { withPlaceKey } from "../../json-keys.ts";
@@ -101,17 +102,26 @@ function describeOverride(override: Override): string {
   );
 }
 
+/** Returns a pin command for each edition that declares one of the overrides, base first, as one line of shell. */
+function formatPinCommand({ chain }: EditionBook["edition"], dir: string, overrides: readonly Override[]): string {
+  return chain
+    .filter((path) => overrides.some(({ location }) => location.path.startsWith(`${basename(path)}/`)))
+    .map((path) => (path === chain.at(-1) ? dir : relative(process.cwd(), path) || "."))
+    .map((path) => `fieldbook edition pin ${quoteForShell(path)}`)
+    .join(" && ");
+}
+
 function describeStatus({ edition, overrides }: EditionBook, dir: string): string {
-  const stale = overrides.filter((override) => isOutdated(override)).length;
-  const untracked = overrides.filter(({ state }) => state === "not tracked").length;
+  const stale = overrides.filter((override) => isOutdated(override));
+  const untracked = overrides.filter(({ state }) => state === "not tracked");
   const currentNote =
-    untracked === 0
+    untracked.length === 0
       ? "None of the original text has changed.\n"
-      : `Changes to the original text aren't tracked for ${untracked} of them. To start, run: fieldbook edition pin ${dir}\n`;
+      : `Changes to the original text aren't tracked for ${untracked.length} of them. To start, run: ${formatPinCommand(edition, dir, untracked)}\n`;
   const end =
-    stale === 0
+    stale.length === 0
       ? currentNote
-      : `The original text has changed for ${stale} of them. Review the changes, update your overrides where needed, then run: fieldbook edition pin ${dir}\n`;
+      : `The original text has changed for ${stale.length} of them. Review the changes, update your overrides where needed, then run: ${formatPinCommand(edition, dir, stale)}\n`;
   const missingNote = overrides.some(({ state }) => state === "base gone")
     ? "Pinning doesn't fix an override whose original text is gone. Remove it, or choose another target.\n"
     : "";
