@@ -56,7 +56,7 @@ reviewed: 2020-01-01
 
 1. Turn off retries:
 
-   ${fence}sh title="Run on the replica only"
+   ${fence}console title="Run on the replica only"
    $ larkctl set checkout.retries 0
    retries -> 0
    ${fence}

@@ -39,3 +39,6 @@ export { failsStrict } from "./pages/advisory.ts";
 export { setBasedOn } from "./editions/based-on.ts";
 export { getBaseQuotes, isOutdated } from "./editions/override.ts";
 export { slugify } from "./parse/block-ids.ts";
+export { sessionLanguages } from "./extract/terminal-session.ts";
+export { englishAttribution } from "./answers/attribution-text.ts";
+export type { AttributionText } from "./answers/attribution-text.ts";

@@ -5,6 +5,7 @@ import { basename, dirname } from "node:path";
 import { parseDocument } from "yaml";
 import { ContentError } from "../content-error.ts";
 import { removeHiddenText } from "../pages/hidden-text.ts";
+import { readWithinLimits } from "../pages/page-limits.ts";
 import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { readIncidentDir } from "./incident-dir.ts";
@@ -130,6 +131,10 @@ function readTitle(nodes: readonly RootContent[], sections: readonly unknown[], 
  */
 export function parseIncidentFile(markdown: string, path: string): IncidentFile {
   const text = markdown.replaceAll(/\r\n?/gu, "\n");
+  return readWithinLimits(text, path, () => readIncident(text, path));
+}
+
+function readIncident(text: string, path: string): IncidentFile {
   const file = readBody(text);
   reduceDirectives(file);
   const nodes = file.tree.children;
@@ -172,8 +177,15 @@ export function loadIncidentFile(markdown: string, path: string, diskPath = path
 export function hasIncidentScript(markdown: string): boolean {
   // Most pages never have to be parsed.
   if (!/(?:```|~~~).*\sfault\b/iu.test(markdown)) return false;
-  const file = readBody(markdown.replaceAll(/\r\n?/gu, "\n"));
-  return containsFault(file.tree) || hasUnreadScript(file);
+  const text = markdown.replaceAll(/\r\n?/gu, "\n");
+  try {
+    const file = readWithinLimits(text, "", () => readBody(text));
+    return containsFault(file.tree) || hasUnreadScript(file);
+  } catch (error) {
+    // It's over a limit, which `parseIncidentFile` reports with the file's name.
+    if (error instanceof ContentError) return true;
+    throw error;
+  }
 }
 
 /** Returns a file's alert, or `undefined` if `fieldbook rehearse` doesn't accept the file as an incident. */

@@ -4,6 +4,7 @@ import { fenceLine, translateDialects } from "../pages/dialects.ts";
 import { removeHiddenText } from "../pages/hidden-text.ts";
 import type { VisibleText } from "../pages/hidden-text.ts";
 import { splitPage } from "../pages/page-front-matter.ts";
+import { readWithinLimits } from "../pages/page-limits.ts";
 import { PageSource, rewriteNodes } from "../pages/page-source.ts";
 import { parseBody } from "../pages/parse-body.ts";
 import { readRunbookBlocks, toText } from "./runbook-steps.ts";
@@ -103,7 +104,11 @@ function listUnreadCode({ text, lines }: VisibleText, blocks: readonly RunbookSt
   return unread;
 }
 
-export function readRunbookPage(markdown: string, path: string): RunbookPage {
+/** @throws ContentError if the file is over a page's limits */
+export const readRunbookPage = (markdown: string, path: string): RunbookPage =>
+  readWithinLimits(markdown, path, () => parseRunbookPage(markdown, path));
+
+function parseRunbookPage(markdown: string, path: string): RunbookPage {
   // A page's other warnings are about how it looks, which `fieldbook edition status` reports.
   const source = new PageSource(path, path, []);
   const visible = removeHiddenText(splitPage(markdown, source).body);

@@ -1,4 +1,4 @@
-import type { Blockquote } from "mdast";
+import type { Blockquote, PhrasingContent } from "mdast";
 
 /** GitHub's five kinds of alert. */
 export const calloutKinds = ["note", "tip", "important", "warning", "caution"] as const;
@@ -23,19 +23,42 @@ const capitalize = (name: string): string => name.charAt(0).toUpperCase() + name
 export const openCallout = (name: string, title = ""): string =>
   `<blockquote data-callout="${toCalloutKind(name)}">\n\n<strong>${title.trim() || capitalize(name)}</strong>`;
 
-/** Turns a quote that starts with `[!NOTE]` or another alert into a callout, in place. */
+/** Splits a paragraph's content at its first line break that isn't inside a link or emphasis. */
+function splitFirstLine(nodes: readonly PhrasingContent[]): readonly [PhrasingContent[], PhrasingContent[]] {
+  const index = nodes.findIndex((node) => node.type === "break" || (node.type === "text" && node.value.includes("\n")));
+  const node = nodes[index];
+  if (node === undefined) return [[...nodes], []];
+  const [before, after] = [nodes.slice(0, index), nodes.slice(index + 1)];
+  if (node.type !== "text") return [before, after];
+  const end = node.value.indexOf("\n");
+  return [
+    [...before, { ...node, value: node.value.slice(0, end) }],
+    [{ ...node, value: node.value.slice(end + 1) }, ...after],
+  ];
+}
+
+const dropEmpty = (nodes: readonly PhrasingContent[]): PhrasingContent[] =>
+  nodes.filter((node) => node.type !== "text" || node.value !== "");
+
+/**
+ * Turns a quote that starts with `[!NOTE]` or another alert into a callout, in place. As in Obsidian, the rest of that line
+ * is the title, unless it's the only text. A `+` or `-` would fold the callout there, but a warning stays in view here.
+ */
 export function readAlert(quote: Blockquote): void {
-  const [first] = quote.children;
+  const [first, ...blocks] = quote.children;
   const text = first?.type === "paragraph" ? first.children[0] : undefined;
-  const match = text?.type === "text" ? /^\[!([a-z]+)\]\s*/i.exec(text.value) : null;
+  const match = text?.type === "text" ? /^\[!([a-z]+)\](?:[+-](?!\S))?[ \t]*/i.exec(text.value) : null;
   if (first?.type !== "paragraph" || text?.type !== "text" || match === null) return;
   const name = match[1]!.toLowerCase();
   text.value = text.value.slice(match[0].length);
-  if (text.value === "") first.children.splice(0, first.children[1]?.type === "break" ? 2 : 1);
-  if (first.children.length === 0) quote.children.shift();
-  quote.children.unshift({
-    type: "paragraph",
-    children: [{ type: "strong", children: [{ type: "text", value: capitalize(name) }] }],
-  });
+  const [line = [], rest = []] = splitFirstLine(first.children).map((nodes) => dropEmpty(nodes));
+  const hasTitle = line.length > 0 && rest.length + blocks.length > 0;
+  const title: PhrasingContent[] = hasTitle ? line : [{ type: "text", value: capitalize(name) }];
+  const body = hasTitle ? rest : [...line, ...rest];
+  quote.children = [
+    { type: "paragraph", children: [{ type: "strong", children: title }] },
+    ...(body.length === 0 ? [] : [{ ...first, children: body }]),
+    ...blocks,
+  ];
   quote.data = { ...quote.data, hProperties: { dataCallout: toCalloutKind(name) } };
 }

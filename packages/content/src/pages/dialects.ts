@@ -40,7 +40,18 @@ function translateTag(name: string, attributes: string): string | undefined {
 const templateTag = /`[^`]*`|\{%-? *([\w-]+)([^{}]{0,2000}?)%\}/g;
 export const fenceLine = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 const admonitionLine = /^(!!!|\?\?\?\+?) *([\w-]+)[\w -]*(?:"(.*)")?$|^=== +"(.*)"$/;
-const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| +(.*))?$/;
+const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| *\{ *title=(?:"(.*)"|'(.*)') *\}| +(.*))?$/;
+/** A callout on one line, as in ":::warning Drain it first :::". */
+const closedContainerLine = /^:{3,} *([a-z]+) +(.*\S) +:{3,}$/;
+
+/** Matches inline code, which stays as it is, or Hugo's `ref` or `relref` as a link's target. */
+const hugoRef = /`[^`]*`|(?<=\]\(|\]: )\{\{[<%] *(?:rel)?ref +(?:path=)?(?:"([^"]+)"|([^\s"]+?)) *[>%]\}\}/g;
+
+const replaceHugoRefs = (line: string): string =>
+  line.replaceAll(
+    hugoRef,
+    (match, quoted?: string, bare?: string) => (quoted ?? bare)?.replaceAll(" ", "%20") ?? match,
+  );
 
 /** Every page already has a table of contents, so the markers of GitLab, MkDocs, and VitePress are dropped. */
 export const tocMarkers = /^ {0,3}(?:\[\[_?toc_?\]\]|\[toc\])[ \t]*$/gim;
@@ -103,11 +114,13 @@ class Translator {
     const html = this.#readContainer(text);
     if (html !== undefined) return this.#write(toBlock(html));
     this.#write(
-      line.replaceAll(tocMarkers, "").replaceAll(templateTag, (match, tag?: string, attributes: string = "") => {
-        const translated = tag === undefined ? undefined : translateTag(tag, attributes);
-        if (translated === undefined) return match;
-        return translated === "" ? "" : toBlock(translated);
-      }),
+      replaceHugoRefs(line)
+        .replaceAll(tocMarkers, "")
+        .replaceAll(templateTag, (match, tag?: string, attributes: string = "") => {
+          const translated = tag === undefined ? undefined : translateTag(tag, attributes);
+          if (translated === undefined) return match;
+          return translated === "" ? "" : toBlock(translated);
+        }),
     );
   }
 
@@ -117,9 +130,11 @@ class Translator {
     if (text === "</aside>") return "</blockquote>";
     if (/^:{3,}$/.test(text)) return this.#containers.pop();
     if (!text.startsWith(":::")) return undefined;
-    const [, name, label, title] = startsDirective(text) ? [] : (containerLine.exec(text) ?? []);
+    const [, kind, body] = startsDirective(text) ? [] : (closedContainerLine.exec(text) ?? []);
+    if (kind !== undefined) return `${openCallout(kind)}\n\n${body}\n\n</blockquote>`;
+    const [, name, ...titles] = startsDirective(text) ? [] : (containerLine.exec(text) ?? []);
     this.#containers.push(name === undefined ? undefined : "</blockquote>");
-    return name === undefined ? undefined : openCallout(name, label ?? title);
+    return name === undefined ? undefined : openCallout(name, titles.find(Boolean));
   }
 
   #warnAbout(tag: string): void {

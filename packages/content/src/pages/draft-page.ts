@@ -26,6 +26,7 @@ import { resolveDirectives, toChapterId } from "./page-directives.ts";
 import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
 import { splitPage } from "./page-front-matter.ts";
+import { readWithinLimits } from "./page-limits.ts";
 import { htmlElement, PageSource, rewriteNodes } from "./page-source.ts";
 import { toTitle } from "./page-title.ts";
 import { parseBody } from "./parse-body.ts";
@@ -152,7 +153,7 @@ export class PageReader {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = this.unpublished.findStandIn(dir, file) ?? dir.readToHash(file);
     const { frontMatter, facts, body } = splitPage(original, source, findDirectoryOwner(this.owners, file));
-    const visible = removeHiddenText(body);
+    const visible = readWithinLimits(body, source.path, () => removeHiddenText(body));
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
     const { text, lines } = translateDialects(visible.text, source, visible.lines);
     const tree = source.reuse(["body", body], () => parseBody(text, lines, source));
@@ -259,7 +260,7 @@ function readCodeTitle({ lang, meta, position }: Code): readonly RootContent[] {
 /** Turns `{#id}` at the end of a heading into an anchor. */
 function readHeadingId(heading: Heading): void {
   const last = heading.children.at(-1);
-  const match = last?.type === "text" ? /\{:? *#([\p{L}\p{N}_.:-]+) *\}$/u.exec(last.value) : null;
+  const match = last?.type === "text" ? /\{:? *#([^\s{}]+) *\}$/u.exec(last.value) : null;
   if (last?.type !== "text" || match === null) return;
   // Existing links may use an ID that includes the text in braces.
   const fullId = slugify(toCanonicalText(heading));

@@ -39,6 +39,7 @@ const maxUrlDepth = 32;
 const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
   [/<!--[^]{0,20000}?-->|<(script|style|svg)\b[^]{0,50000}?<\/\1>/gi, keepLineBreaks],
   [tocMarkers, keepLineBreaks],
+  [/(?<=\]: )\{\{[<%] *(?:rel)?ref [^{}\n]*\}\}/g, () => "-"],
   [new RegExp(String.raw`\]\((?!data:|<)${buildUrlPattern(maxUrlDepth)}`, "g"), () => "]("],
   // Link targets and definitions, footnote labels, task marks, and character references.
   [
@@ -60,7 +61,7 @@ const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
   ],
   // List numbers, and the kinds of callouts.
   [
-    /^[ \t>*+-]*(?:\d+[.)](?: +|$|\t))+|^[ \t]*(?:(?:!!!|\?\?\?\+?) *[\w-]+(?: inline(?: end)?)?|:{3,} *\w+)/gm,
+    /^[ \t>*+-]*(?:\d+[.)](?: +|$|\t))+|^[ \t]*(?:(?:!!!|\?\?\?\+?) *[\w-]+(?: inline(?: end)?)?|:{3,} *\w+(?: *\{ *title=)?)|\[![A-Za-z]+\]/gm,
     keepLineBreaks,
   ],
 ];

@@ -9,13 +9,10 @@ import { createTableFrame } from "../render/elements.ts";
 import { calloutKinds } from "./callouts.ts";
 import { htmlElement } from "./page-source.ts";
 import type { PageSource } from "./page-source.ts";
+import { activeTag, allowedTags, findPlaceholders, oftenUnclosedTag, silentTag } from "./placeholder-tags.ts";
 
 /** The sanitizer adds this to an author's IDs, so that they can't replace the site's. */
 export const authorIdPrefix = "user-content-";
-
-const extraTags = ["abbr", "caption", "center", "cite", "figcaption", "figure", "mark", "small", "u"];
-const allowedTags = new Set([...defaultSchema.tagNames!, ...extraTags]);
-for (const tag of ["input", "source"]) allowedTags.delete(tag);
 
 export const isAllowedTag = (name: string): boolean => allowedTags.has(name);
 
@@ -42,11 +39,6 @@ const schema: Schema = {
   allowComments: true,
 };
 
-/** Elements that would hide or run something. Any other unknown tag in a sentence is a placeholder, like `<host>`. */
-const activeTag = /^(?:script|style|iframe|object|embed|video|audio|form|svg|math|canvas)$/;
-/** Elements that can go without losing anything. */
-const silentTag = /^(?:font|source|col|colgroup|article|main|nobr|wbr)$/;
-const oftenUnclosedTag = /^(?:br|hr|img|p|li|[ou]l|t[dhr]|d[dt])$/;
 const phrasingParents = new Set(["paragraph", "heading", "tableCell", "emphasis", "strong", "delete", "link"]);
 
 const isLine = (node: HtmlContent | undefined): boolean =>
@@ -109,20 +101,38 @@ function reportDropped(tree: HtmlRoot, warn: (element: Element) => void): void {
   });
 }
 
+/** Lists the callouts, quotes, and folded sections that have no end tag. The tree has to be parsed with `verbose`. */
+function listUnclosedContainers(tree: HtmlRoot): readonly Element[] {
+  const unclosed: Element[] = [];
+  visit(tree, "element", (element) => {
+    const isContainer = element.tagName === "blockquote" || element.tagName === "details";
+    if (isContainer && element.data?.position.closing === undefined) unclosed.push(element);
+  });
+  return unclosed;
+}
+
 /** Parses siblings as one fragment, because an element can open in one HTML node and close in a later one. */
 function sanitizeSiblings(siblings: readonly RootContent[], source: PageSource): RootContent[] {
   const unplaced = new Map<string, RootContent>();
-  const lines: number[] = [];
+  const sourceLines: number[] = [];
   const pieces = siblings.map((node, index) => {
     const piece = node.type === "html" ? node.value : `<!--markdown ${index}-->`;
     if (node.type !== "html") unplaced.set(`markdown ${index}`, node);
     // The line in the page for each character of the fragment.
     let line = node.position?.start.line ?? 1;
-    for (let offset = 0; offset < piece.length; offset += 1) lines.push(piece[offset] === "\n" ? line++ : line);
+    for (let offset = 0; offset < piece.length; offset += 1) sourceLines.push(piece[offset] === "\n" ? line++ : line);
     return piece;
   });
+  const written = pieces.join("");
+  const placeholders = findPlaceholders(written);
+  const html = written.replaceAll("<", (mark, offset: number) => (placeholders.has(offset) ? "&lt;" : mark));
+  const lines = sourceLines.flatMap((line, offset) => (placeholders.has(offset) ? [line, line, line, line] : line));
   const findLine = ({ position }: HtmlContent): number => lines[position?.start.offset ?? 0] ?? 1;
-  const tree = fromHtml(pieces.join(""), { fragment: true });
+  const tree = fromHtml(html, { fragment: true, verbose: true });
+  for (const element of listUnclosedContainers(tree)) {
+    const problem = "This callout or section is never closed, so the text after it is inside it.";
+    source.advise(findLine(element), problem, "Close it, as with ::: or </details> on its own line.");
+  }
   reportDropped(tree, (element) => {
     const hint = "Put it in backticks if it's an example, or write it in Markdown.";
     source.warnGrouped(findLine(element), `The HTML element <${element.tagName}> isn't supported.`, hint);
@@ -145,7 +155,7 @@ function sanitizeSiblings(siblings: readonly RootContent[], source: PageSource):
 function readInlineTag(node: RootContent, closed: ReadonlySet<string>, source: PageSource): RootContent {
   const tag = node.type === "html" ? /^<\/?([a-z][\w-]*)/i.exec(node.value)?.[1]?.toLowerCase() : undefined;
   if (node.type !== "html" || tag === undefined) return node;
-  const isPlaceholder = /^<\w+(?: [\w -]+)?>$/.test(node.value) && !closed.has(tag) && !oftenUnclosedTag.test(tag);
+  const isPlaceholder = /^<\w+(?:\s[^=]*[^=/])?>$/.test(node.value) && !closed.has(tag) && !oftenUnclosedTag.test(tag);
   if ((allowedTags.has(tag) || tag === "font") && !isPlaceholder) return node;
   if (activeTag.test(tag) && !node.value.startsWith("</")) {
     source.warn(node, `The HTML element <${tag}> isn't supported, so it's shown as text.`, "Put it in backticks.");

@@ -5,11 +5,15 @@ import remarkParse from "remark-parse";
 import { unified } from "unified";
 import type { Processor } from "unified";
 import { parseWithStore } from "../parse/tree-store.ts";
+import { keepCodeElements, keepPlaceholders } from "./literal-text.ts";
+import { parseAroundLongParagraphs } from "./long-paragraphs.ts";
 
 /** The start of each of Fieldbook's directives. Any other colon is text, as in "09:12" or "redis:6379". */
 const directiveStart = new RegExp(
   [
-    /:(?:number|cite|term|key)[[{]/,
+    /(?<!\w):(?:number|cite|term|key)[[{]/,
+    // Right after a word, as in "session:key[region]", it also needs one of its attributes.
+    /:(?:number|cite|term|key)(?:\[[^\]\n]{0,200}\])?\{[^{}\n]{0,200}?\b(?:key|claim|source|as)=/,
     /:{2,}(?:claim|step|guess|recipe|runbook|incident|tabs|brief|decision|lens)(?![\w-])/,
     // These need their attributes, because a plain ":::question" or ":::answer" is a callout, and "job:result[0]" is text.
     /(?:::answer|:{3,}question|:result\[[^\]\n]{0,100}\])\{/,
@@ -28,7 +32,7 @@ export function startsDirective(text: string, offset = 0): boolean {
 }
 
 /**
- * Limits the directive syntax, which has to be the last extension, to the known names. Turning an unknown directive
+ * Limits the directive syntax, which has to be the last extension so far, to the known names. Turning an unknown directive
  * back into text afterward wouldn't work, because it would have consumed the link in `port:80[docs](url)`.
  */
 function onlyKnownDirectives(this: Processor, text: string): void {
@@ -43,11 +47,33 @@ function onlyKnownDirectives(this: Processor, text: string): void {
   }
 }
 
+function keepLiteralText(this: Processor, text: string): void {
+  this.data("micromarkExtensions")!.push(keepPlaceholders(text), keepCodeElements(text));
+}
+
 const createParser = (text: string) =>
-  unified().use(remarkParse).use(remarkGfm, { singleTilde: false }).use(remarkDirective).use(onlyKnownDirectives, text);
+  unified()
+    .use(remarkParse)
+    .use(remarkGfm, { singleTilde: false })
+    .use(remarkDirective)
+    .use(onlyKnownDirectives, text)
+    .use(keepLiteralText, text);
+
+/** CommonMark's constructs for the inside of a paragraph, apart from line endings. */
+const inlineConstructs =
+  `attention autolink characterEscape characterReference codeText hardBreakEscape htmlText labelEnd
+labelStartImage labelStartLink`.split(/\s/);
+
+function disableInline(this: Processor): void {
+  const extensions = this.data("micromarkExtensions")!.map((extension) => ({ ...extension, text: {} }));
+  this.data("micromarkExtensions", [...extensions, { disable: { null: inlineConstructs } }]);
+}
+
+const parseBlocks = (text: string): Root => createParser(text).use(disableInline).use(keepPositions).parse(text);
 
 /** Like `readPageMarkdown`, but the result is never stored with the built site, so the text can be private. */
-export const parsePageMarkdown = (text: string): Root => createParser(text).parse(text);
+export const parsePageMarkdown = (text: string): Root =>
+  parseAroundLongParagraphs(text, (masked) => createParser(masked).parse(masked), parseBlocks);
 
 /** Parses an edition's text: GitHub-flavored Markdown, plus Fieldbook's directives. */
 export const readPageMarkdown = (text: string): Root => parseWithStore("page", text, () => parsePageMarkdown(text));

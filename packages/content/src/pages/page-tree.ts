@@ -10,6 +10,7 @@ import { mapPositions } from "./parse-body.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
 import { splitPage } from "./page-front-matter.ts";
 import { isAbsoluteUrl, listCandidates } from "./page-files.ts";
+import { readWithinLimits } from "./page-limits.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
 import type { PageSource } from "./page-source.ts";
 
@@ -37,7 +38,8 @@ function findLinks(node: Nodes): readonly Link[] {
 }
 
 function parseSummary(source: PageSource, dir: EditionDir): Root {
-  const { text, lines, spans } = removeHiddenMarkup(splitPage(dir.read(source.file), source).body);
+  const { body } = splitPage(dir.read(source.file), source);
+  const { text, lines, spans } = readWithinLimits(body, source.path, () => removeHiddenMarkup(body));
   for (const { line, warning } of spans) if (warning) source.warn(line, warning.problem, warning.hint);
   const tree = readPageMarkdown(text);
   mapPositions(tree, lines);

@@ -1,7 +1,10 @@
-import type { Nodes, Root } from "mdast";
+import type { Nodes, Root, RootContent } from "mdast";
 import { visit } from "unist-util-visit";
 import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
+import { checkExportDebris } from "./export-debris.ts";
+import { maxParagraphTokens } from "./long-paragraphs.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
+import { rewriteNodes } from "./page-source.ts";
 import type { PageSource } from "./page-source.ts";
 import { inlineReferences } from "./references.ts";
 
@@ -12,10 +15,21 @@ function removeEmptyComments(node: Nodes): void {
   if ((node.type === "image" || node.type === "link") && node.title) node.title = clean(node.title);
 }
 
+/** Shows a paragraph that was too long to parse as preformatted text, since it's probably a pasted log. */
+function showIfUnparsed(node: RootContent, source: PageSource): RootContent {
+  if (node.type !== "paragraph" || node.data?.isUnparsed !== true) return node;
+  const problem = `This paragraph has over ${maxParagraphTokens.toLocaleString("en")} words and marks, so it's shown as it was typed.`;
+  source.advise(node.position!.start.line, problem, "Put it in a code block, or split it with blank lines.");
+  const value = node.children.map((child) => (child.type === "text" ? child.value : "\n")).join("");
+  return { type: "code", lang: "text", value: value.replaceAll("<!---->", ""), position: node.position };
+}
+
 /** Parses and sanitizes a page. The result is stored with the built site, so it must not have the source's comments. */
 export function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
   const tree = readPageMarkdown(text);
+  checkExportDebris(tree, text, lines, source);
   mapPositions(tree, lines);
+  rewriteNodes(tree, (node) => [showIfUnparsed(node, source)]);
   inlineReferences(tree, source);
   sanitizeHtml(tree, source);
   visit(tree, removeEmptyComments);

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import type { Heading } from "mdast";
 import { posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import { ContentError } from "../content-error.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
 import { translateDialects } from "./dialects.ts";
 import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
@@ -10,6 +11,7 @@ import { readBlobs } from "./git-log.ts";
 import type { FileChange } from "./git-log.ts";
 import { sizeLimits } from "./page-files.ts";
 import { splitPage } from "./page-front-matter.ts";
+import { readWithinLimits } from "./page-limits.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
 import { PageSource } from "./page-source.ts";
 
@@ -53,9 +55,9 @@ const noFingerprint: Fingerprint = { title: undefined, body: undefined };
 function toFingerprint(text: string): Fingerprint {
   if (text.length > sizeLimits.page) return noFingerprint;
   try {
-    return parseFingerprint(text);
+    return readWithinLimits(text, "", () => parseFingerprint(text));
   } catch (error) {
-    if (error instanceof RangeError) return noFingerprint;
+    if (error instanceof ContentError) return noFingerprint;
     throw error;
   }
 }

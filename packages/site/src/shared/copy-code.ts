@@ -9,9 +9,10 @@ function select(code: HTMLElement): void {
   selection?.addRange(range);
 }
 
+/** Copies code without its final line break, which would run a pasted command before the reader can check it. */
 export async function copyCode(code: HTMLElement, status: Element, text = code.textContent): Promise<void> {
   try {
-    await navigator.clipboard.writeText(text);
+    await navigator.clipboard.writeText(text.trimEnd());
     status.textContent = uiText.codeCopied;
   } catch {
     select(code);

@@ -8,11 +8,11 @@ for (const code of document.querySelectorAll<HTMLElement>(
   ".prose pre:not([data-diagram], .not-content *, .code-note *, .recipe *, :has(+ .code-note))",
 )) {
   const status = make("span", { class: "code-copied", role: "status" });
-  // With its final line break, a pasted command would run before the reader can check it.
   const content = code.querySelector<HTMLElement>(":scope > code") ?? code;
+  const language = /\blanguage-(\S+)/.exec(content.className)?.[1] ?? "";
   const button = makeButton(
     uiText.copyCode,
-    () => void copyCode(content, status, extractCommands(content.innerText.trimEnd())),
+    () => void copyCode(content, status, extractCommands(content.innerText.trimEnd(), language)),
   );
   button.className = "code-copy";
   code.after(make("div", { class: "code-note", "data-thread-ui": "" }, button, status));

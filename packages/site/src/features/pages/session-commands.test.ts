@@ -5,7 +5,7 @@ it.each(["$ ", "ada@web-3:~/app$ ", "[root@web-3 ~]# ", "(venv) $ "])(
   "drops the prompt %j and the output",
   (prompt) => {
     const session = `# Drain it\n${prompt}drain web-3\nweb-3 -> it's draining\n\n${prompt}status\n> ok`;
-    expect(extractCommands(session)).toBe("# Drain it\ndrain web-3\nstatus");
+    expect(extractCommands(session, "console")).toBe("# Drain it\ndrain web-3\nstatus");
   },
 );
 
@@ -23,7 +23,7 @@ it.each([
   "ids=$(\n  list\n)",
   'grep a <<< "$b" # it\'s a string',
 ])("keeps all of %j", (command) => {
-  expect(extractCommands(`$ ${command}\noutput\n$ ls`)).toBe(`${command}\nls`);
+  expect(extractCommands(`$ ${command}\noutput\n$ ls`, "console")).toBe(`${command}\nls`);
 });
 
 it.each([
@@ -38,6 +38,7 @@ it.each([
   "$ dump \\\n> file",
   '$ echo "a\n$ echo "b',
   "$ a |",
+  "$ cd /srv/app\n$cd releases\n$ rm -r old",
   "$ ssh db2\n$ rm -r data",
   "ada@db1:~$ stop\nada@db2:~$ rm -r data",
   "$ sudo -i\n# fence db1\n$ promote db2",
@@ -47,13 +48,19 @@ it.each([
   "$ restart \\ \n  web-3",
   "$ delete pods\n  --dry-run",
 ])("leaves %j as it is", (text) => {
-  expect(extractCommands(text)).toBe(text);
+  expect(extractCommands(text, "console")).toBe(text);
 });
 
 it.each(["sudo -E su postgres", "/usr/bin/ssh db", "cd /mnt && chroot .", "sudo -u postgres bash # switch"])(
   "keeps the prompts after %j, which opens another shell",
   (command) => {
     const session = `$ ${command}\n$ rm -r data`;
-    expect(extractCommands(session)).toBe(session);
+    expect(extractCommands(session, "console")).toBe(session);
   },
 );
+
+it.each(["sh", "bash", "shell", "text", ""])("never drops a line from a block in %j", (language) => {
+  const mixed = "$ systemctl stop app\nsystemctl stop worker\n$ rm -r /srv/queue";
+  expect(extractCommands(mixed, language)).toBe(mixed);
+  expect(extractCommands("# Stop it\n$ stop \\\n  app\n\n$ ls", language)).toBe("# Stop it\nstop \\\n  app\nls");
+});

@@ -1,4 +1,5 @@
 /** Picks the commands out of a terminal session, so that pasting it doesn't run its prompts and output. */
+import { sessionLanguages } from "@fieldbook/content/browser";
 
 /** Such as "$ ", "ada@web-3:~$ ", or "[root@web-3 ~]# ". A bare "# " could be a comment, so it isn't one. */
 const prompt = /^ *(?:\([\w.-]+\) )?(?:[$❯]|(?:[\w.-]+@[\w.-]+(?::\S*)?|\[[\w.-]+@[^\]]+\]) ?[$#%])(?: +|$)/;
@@ -45,8 +46,17 @@ function switchesShell(lines: readonly string[], commands: readonly string[]): b
   return logins.size > 1 || commands.slice(0, -1).some((command) => opensShell(command));
 }
 
-/** Returns a session's commands and comments. Other text, or a session that it can't split, is returned unchanged. */
-export function extractCommands(text: string): string {
+/** Such as "$cd releases", which may be a command whose prompt lost its space. */
+const mistypedPrompt = /^ *\$\S/;
+
+/**
+ * Returns a session's commands and comments. Other text, or a session that it can't split, is returned unchanged. Only a
+ * block that's marked as a session, such as `console`, has output. In any other, a line without a prompt may be a command.
+ */
+export function extractCommands(text: string, language: string): string {
+  const mayBeOutput = (line: string): boolean =>
+    sessionLanguages.has(language.toLowerCase()) &&
+    ![wrappedLine, clientPrompt, mistypedPrompt].some((pattern) => pattern.test(line));
   const lines = text.split("\n");
   if (!prompt.test(lines.find((line) => !/^\s*(?:#|$)/.test(line)) ?? "")) return text;
   if (brokenContinuation.test(text)) return text;
@@ -58,7 +68,7 @@ export function extractCommands(text: string): string {
       if (line.startsWith(">") || prompt.test(line)) return text;
       commands.push(`${commands.pop()!}\n${line}`);
     } else if (prompt.test(line) || line.startsWith("# ")) commands.push(line.replace(prompt, ""));
-    else if (wrappedLine.test(line) || clientPrompt.test(line)) return text;
+    else if (line.trim() !== "" && !mayBeOutput(line)) return text;
   }
   return isWaiting() || switchesShell(lines, commands) ? text : commands.join("\n").trimEnd();
 }

@@ -7,8 +7,6 @@ for (const button of document.querySelectorAll<HTMLButtonElement>(".code-copy"))
     const code = block?.querySelector<HTMLElement>(":scope > code") ?? block;
     const status = button.nextElementSibling;
     if (code === null || status === null) return;
-    // With its final line break, a pasted step would run before the reader can check it.
-    const isStep = code.matches(".runbook-code > *, .answer > pre > :is(.language-sh, .language-sql)");
-    void copyCode(code, status, isStep ? code.textContent.trimEnd() : code.textContent);
+    void copyCode(code, status);
   });
 }

@@ -1,0 +1,39 @@
+/** Tells a template's placeholders, such as `<Details about the impact>` or `<host>`, from HTML tags. */
+import { defaultSchema } from "hast-util-sanitize";
+
+const extraTags = ["abbr", "caption", "center", "cite", "figcaption", "figure", "mark", "small", "u"];
+export const allowedTags = new Set([...defaultSchema.tagNames!, ...extraTags]);
+for (const tag of ["input", "source"]) allowedTags.delete(tag);
+
+/** Elements that would hide or run something. */
+export const activeTag = /^(?:script|style|iframe|object|embed|video|audio|form|svg|math|canvas)$/;
+/** Elements that can go without losing anything. */
+export const silentTag = /^(?:font|source|col|colgroup|article|main|nobr|wbr)$/;
+export const oftenUnclosedTag = /^(?:br|hr|img|p|li|[ou]l|t[dhr]|d[dt])$/;
+
+const tagPattern = /<(\/?)([a-z][\w-]*)(\s[^<>]*)?>/gi;
+const booleanAttribute = /\b(?:open|markdown|border|controls|checked|disabled|hidden|allowfullscreen)\b/gi;
+
+/** Whether a tag that's never closed reads as prose. A plain `<div>` is more likely HTML with a mistake. */
+function readsAsProse(name: string, rest: string): boolean {
+  const tag = name.toLowerCase();
+  if (oftenUnclosedTag.test(tag) || /=|\/$/.test(rest)) return false;
+  const isElement = allowedTags.has(tag) || activeTag.test(tag) || silentTag.test(tag) || tag === "input";
+  return !isElement || /^[A-Z][a-z]/.test(name) || rest.replaceAll(booleanAttribute, "").trim() !== "";
+}
+
+/**
+ * Returns the offset of each placeholder. A closing tag belongs to the nearest opening one, so in
+ * `<Details here> <details>…</details>`, only the first is a placeholder.
+ */
+export function findPlaceholders(text: string): ReadonlySet<number> {
+  const unclosed = new Map<string, RegExpExecArray[]>();
+  for (const match of text.matchAll(tagPattern)) {
+    const name = match[2]!.toLowerCase();
+    if (!unclosed.has(name)) unclosed.set(name, []);
+    if (match[1] === "") unclosed.get(name)!.push(match);
+    else unclosed.get(name)!.pop();
+  }
+  const tags = [...unclosed.values()].flat();
+  return new Set(tags.filter(([, , name, rest = ""]) => readsAsProse(name!, rest)).map(({ index }) => index));
+}
