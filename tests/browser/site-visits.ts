@@ -110,8 +110,11 @@ export class SiteVisits {
     page.on("console", (message) => {
       if (message.text() === workerBlockedMessage) return;
       if (options.serviceWorkers === "allow" && message.text().includes(unusedPreloadMessage)) return;
-      // Offline, a page still looks for comments on loopback. Only an emulated outage blocks that too.
-      if (message.text().endsWith("ERR_INTERNET_DISCONNECTED") && message.location().url.includes("/placed-threads?"))
+      // Offline, a page still looks for comments and reviews on loopback. Only an emulated outage blocks that too.
+      if (
+        message.text().endsWith("ERR_INTERNET_DISCONNECTED") &&
+        /\/(?:placed-threads\?|reviews$)/.test(message.location().url)
+      )
         return;
       if (message.type() === "error" || message.type() === "warning") errors.push(message.text());
     });

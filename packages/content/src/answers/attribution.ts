@@ -2,32 +2,8 @@
 import { isHandbookText } from "../chapter.ts";
 import type { AnswerPage } from "./answer-pages.ts";
 import { isChangedAnswer } from "./answer-sections.ts";
-
-/** What an edition's company has done with a stock answer. */
-export interface CompanyInvolvement {
-  readonly company: string;
-  readonly isChanged: boolean;
-  /** The date of the company's latest review of the answer's chapter, as YYYY-MM-DD. */
-  readonly reviewed: string | undefined;
-}
-
-/** The sentences in one language. */
-export interface AttributionText {
-  readonly stock: string;
-  describeInvolvement(involvement: CompanyInvolvement): string;
-}
-
-export const englishAttribution: AttributionText = {
-  stock: "General advice from Fieldbook, drafted by an AI model.",
-  describeInvolvement({ company, isChanged, reviewed }) {
-    // A review covers the chapter as it was then, and we may have added or rewritten this answer since.
-    if (reviewed !== undefined)
-      return `${company} ${isChanged ? "has" : "hasn’t"} changed it, and last reviewed its chapter on ${reviewed}.`;
-    return isChanged
-      ? `${company} has changed it, but hasn’t recorded a review.`
-      : `${company} hasn’t reviewed or changed it.`;
-  },
-};
+import { englishAttribution } from "./attribution-text.ts";
+import type { CompanyInvolvement } from "./attribution-text.ts";
 
 /**
  * Reports whether a paragraph is only the byline that `fieldbook docs` prints below an answer's title.
@@ -51,15 +27,18 @@ export function isAttribution(paragraph: string, companies: readonly string[]): 
  *
  * @param company The edition's company, or `undefined` for the stock handbook.
  */
-export function describeAttribution(
-  page: AnswerPage,
-  company: string | undefined,
-  text = englishAttribution,
-): string | undefined {
-  const { chapter, body } = page;
-  if (!body.some((block) => isHandbookText(block, chapter))) return undefined;
-  if (company === undefined) return text.stock;
+export function describeAttribution(page: AnswerPage, company: string | undefined): string | undefined {
+  if (!page.body.some((block) => isHandbookText(block, page.chapter))) return undefined;
+  if (company === undefined) return englishAttribution.stock;
+  return `${englishAttribution.stock} ${englishAttribution.describeInvolvement(getInvolvement(page, company))}`;
+}
+
+export function getInvolvement(page: AnswerPage, company: string): CompanyInvolvement {
+  const { chapter } = page;
   const isOwnReview = chapter.isEditionPage === true || chapter.review?.isFromEdition === true;
-  const reviewed = isOwnReview ? chapter.review?.day : undefined;
-  return `${text.stock} ${text.describeInvolvement({ company, isChanged: isChangedAnswer(page, chapter), reviewed })}`;
+  return {
+    company,
+    isChanged: isChangedAnswer(page, chapter),
+    reviewed: isOwnReview ? chapter.review?.day : undefined,
+  };
 }

@@ -174,10 +174,8 @@ export class AccountMailer {
       if (problem !== undefined) onError(problem);
       outcome = problem === undefined ? { to, accepted: true } : { to, accepted: false, problem };
     };
-    const result = await attempt({ site: publicUrl, deliver, onAttempt, onGiveUp: onError }).catch(
-      (error: unknown) => void onError(error),
-    );
-    return result === undefined || result === "sent" || result === "not-wanted"
+    const result = await attempt({ site: publicUrl, deliver, onAttempt, onGiveUp: onError }).catch(onError);
+    return typeof result !== "string" || result === "sent" || result === "not-wanted"
       ? outcome
       : { ...outcome, failure: result };
   }

@@ -59,7 +59,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "answers/client.ts": [under("answers")],
   "pages/client.ts": [under("answers"), ({ chapter }) => chapter?.isEditionPage === true],
   "pages/open-decisions.ts": [has('<section class="company-decisions"')],
-  "threads/due-client.ts": [is("due")],
+  "threads/notices-client.ts": [is("due"), (page) => !isChapter(page) && has(" data-review-notice=")(page)],
   "diagram/client.ts": [has(" data-diagram=")],
   "course/client.ts": [has('<section class="resume"')],
   "tracks/client.ts": [isTrack],

@@ -49,8 +49,8 @@ function renderUnreviewedList(book: SiteBook): string {
   const items = unreviewed.map(
     (chapter) => `<li><a href="${chapterUrl(chapter.id)}">${escapeHtml(chapter.title)}</a></li>`,
   );
-  return `<p>Nobody has reviewed these pages yet. They have no due date, because their first commit isn't in the Git history that this site was built from.</p>
-<ul>${items.join("\n")}</ul>`;
+  return `<div data-unreviewed><p>Nobody has reviewed these pages yet. They have no due date, because their first commit isn't in the Git history that this site was built from.</p>
+<ul>${items.join("\n")}</ul></div>`;
 }
 
 const renderTests = (tests: readonly DueItem[]): string => `<h2 id="runbook-tests">Runbook tests</h2>

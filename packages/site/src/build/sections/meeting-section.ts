@@ -3,6 +3,7 @@ import type { MeetingQuestion } from "../data/meeting.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { listRehearsalOffers } from "../data/rehearsals.ts";
+import { renderReviewNotice, toChapterReview } from "./review-notice.ts";
 
 const printedFields =
   '<div class="meeting-notes"><span>Good</span><span>Gap</span><span>Don’t know</span><small>Owner, date</small></div>';
@@ -31,12 +32,6 @@ function renderQuestion(question: MeetingQuestion, book: SiteBook): string {
 <p class="meeting-links">${renderLinks(question, book)}</p>${printedFields}</li>`;
 }
 
-function describeReviews(questions: readonly MeetingQuestion[]): string {
-  const unreviewed = questions.filter(({ brief }) => brief.chapter.review === undefined).length;
-  if (unreviewed === 0) return "A person has reviewed each of these briefs.";
-  return `No human has reviewed ${unreviewed === questions.length ? "" : `${unreviewed} of `}these briefs yet.`;
-}
-
 /** Names the questions to start with by number, since an edition can hide some of them. */
 function renderShortVersion(questions: readonly MeetingQuestion[]): string {
   const links = questions.flatMap(({ id, startHere }, index) =>
@@ -53,8 +48,9 @@ export function renderMeeting(questions: readonly MeetingQuestion[], book: SiteB
     ([title, members]) => `<h2>${escapeHtml(title)}</h2>
 <ol start="${questions.indexOf(members[0]!) + 1}">${members.map((question) => renderQuestion(question, book)).join("\n")}</ol>`,
   );
+  const chapters = questions.map(({ brief }) => toChapterReview(brief.chapter));
   return `<p class="meeting-lead">Pick one system, and give each question three minutes. <b>The engineer</b> answers, with evidence. <b>The executive</b> decides whether a fix is worth its cost. <b>The manager</b> writes down an owner and a date. ${renderShortVersion(questions)}</p>
 ${groups.join("\n")}
 <p class="meeting-lead"><b>In the time that’s left,</b> choose at most three gaps to close, starting with any risk of permanent loss. Then set a date to ask again.</p>
-<p class="meeting-status">${describeReviews(questions)}</p>`;
+<p class="meeting-status">${renderReviewNotice({ kind: "briefs", chapters })}</p>`;
 }

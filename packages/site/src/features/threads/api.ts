@@ -75,11 +75,14 @@ const formatErrorMessage = (message: string | undefined): string | undefined =>
 const call = async <Body>(...request: Parameters<typeof send>): Promise<Body> => parseResponse(await send(...request));
 
 /** @returns `undefined` if there's no discussion server, as on a static host */
-export async function fetchPlacedThreads(chapter: string): Promise<ChapterThreads | undefined> {
+async function fetchIfServed<Body>(path: string): Promise<Body | undefined> {
   // A browser with no network reports that it's offline, but it can still reach a server on the same machine.
   if (!navigator.onLine && !["127.0.0.1", "localhost", "[::1]"].includes(location.hostname)) return undefined;
-  return call<ChapterThreads>("GET", `/placed-threads?chapter=${encodeURIComponent(chapter)}`).catch(() => undefined);
+  return call<Body>("GET", path).catch(() => undefined);
 }
+
+export const fetchPlacedThreads = (chapter: string): Promise<ChapterThreads | undefined> =>
+  fetchIfServed(`/placed-threads?chapter=${encodeURIComponent(chapter)}`);
 
 /** The text that a suggestion is for: the whole sentences around a selection, or the ones that a thread quotes. */
 export type SuggestionSubject =
@@ -164,8 +167,12 @@ interface ReviewList {
   readonly mayResetClock?: boolean;
 }
 
-export const listReviews = (chapter?: string): Promise<ReviewList> =>
-  call("GET", chapter === undefined ? "/reviews" : `/reviews?chapter=${encodeURIComponent(chapter)}`);
+export const listReviews = (chapter: string): Promise<ReviewList> =>
+  call("GET", `/reviews?chapter=${encodeURIComponent(chapter)}`);
+
+/** Returns none without a discussion server. */
+export const fetchAllReviews = async (): Promise<readonly SignedReview[]> =>
+  (await fetchIfServed<ReviewList>("/reviews"))?.reviews ?? [];
 
 const buildIdempotencyHeaders = (key: string) => ({ "Idempotency-Key": `"${key}"` });
 

@@ -3,7 +3,7 @@ import type { LocatedThread, ChapterThreads } from "@fieldbook/content/discussio
 import { make, makeButton } from "../../shared/dom.ts";
 import { findAnswerId } from "./answer-scope.ts";
 import { createComposer } from "./composer.ts";
-import { getPageKind, makeReviews } from "./reviews.ts";
+import { getPageKind } from "./reviews.ts";
 import { ThreadCard } from "./thread-card.ts";
 
 export interface FooterOptions {
@@ -13,6 +13,8 @@ export interface FooterOptions {
   /** Threads to render expanded, because they were open in the previous render. */
   readonly opened: ReadonlySet<string | undefined>;
   readonly wasOpen: boolean;
+  /** The chapter's reviews, which outlast a render. */
+  readonly reviews: HTMLElement | undefined;
 }
 
 const renderOptions = (names: Readonly<Record<string, string>>): readonly HTMLElement[] =>
@@ -24,11 +26,27 @@ const getLinks = (chapter: string) =>
     ? { name: "handbook", list: "/threads/", feed: "/feeds/threads.atom" }
     : { name: getPageKind(chapter), list: `/threads/in/${chapter}/`, feed: `/feeds/in/${chapter}.atom` };
 
+const renderLinks = ({ list, feed }: ReturnType<typeof getLinks>): HTMLElement =>
+  make(
+    "p",
+    { class: "thread-muted" },
+    make("a", { href: list }, "View all threads"),
+    " · ",
+    make("a", { href: feed }, "Atom"),
+  );
+
 /**
  * Lists all of a chapter's threads in its footer. Threads whose sentence was deleted come first, under their own
  * heading. It's collapsed until it has a thread or a review.
  */
-export function makeFooter({ chapter, threads: response, onChange, opened, wasOpen }: FooterOptions): HTMLElement {
+export function makeFooter({
+  chapter,
+  threads: response,
+  onChange,
+  opened,
+  wasOpen,
+  reviews,
+}: FooterOptions): HTMLElement {
   const { threads, actor } = response;
   const scope = getLinks(chapter);
   const list = (matching: readonly LocatedThread[]): readonly HTMLElement[] =>
@@ -78,13 +96,6 @@ export function makeFooter({ chapter, threads: response, onChange, opened, wasOp
     form.querySelector("textarea")?.focus();
   });
   if (actor?.mayPost === true) container.append(start);
-  const links = make(
-    "p",
-    { class: "thread-muted" },
-    make("a", { href: scope.list }, "View all threads"),
-    " · ",
-    make("a", { href: scope.feed }, "Atom"),
-  );
   const footer = make(
     "details",
     { class: "threads-footer not-content", "data-thread-ui": true, "aria-labelledby": "threads-foot-title" },
@@ -92,9 +103,9 @@ export function makeFooter({ chapter, threads: response, onChange, opened, wasOp
     ...(threads.length > 0 ? [filter] : []),
     listElement,
     container,
-    links,
+    renderLinks(scope),
   );
   footer.open = wasOpen || threads.length > 0;
-  if (chapter !== "") footer.append(makeReviews(chapter, actor, () => (footer.open = true)));
+  if (reviews !== undefined) footer.append(reviews);
   return footer;
 }

@@ -3,7 +3,7 @@ import { make, makeButton } from "../../shared/dom.ts";
 import { findAnswerId } from "./answer-scope.ts";
 import { listReviews, signReview } from "./api.ts";
 import { createTextForm } from "./text-form.ts";
-import { formatDate, resetsClock, showInHeader } from "./review-status.ts";
+import { formatDate, resetsClock, showReviews } from "./review-status.ts";
 
 const renderReviewItem = (review: SignedReview): HTMLElement =>
   make(
@@ -18,8 +18,16 @@ const renderReviewItem = (review: SignedReview): HTMLElement =>
 
 export const getPageKind = (id: string): string => (id.startsWith("pages/") ? "page" : "chapter");
 
-/** Shows a chapter's signed reviews and the form for signing one. */
-export function makeReviews(chapter: string, actor: ChapterThreads["actor"], onFound: () => void): HTMLElement {
+/**
+ * Shows a chapter's signed reviews and the form for signing one.
+ *
+ * @param onSigned Reloads the threads, because a review starts one or resolves one.
+ */
+export function makeReviews(
+  chapter: string,
+  actor: ChapterThreads["actor"],
+  onSigned: () => Promise<void>,
+): HTMLElement {
   const list = make("ul", { class: "reviews-list" });
   const container = make("div");
   const status = make("p", { role: "status" });
@@ -35,14 +43,14 @@ export function makeReviews(chapter: string, actor: ChapterThreads["actor"], onF
   const show = async (): Promise<void> => {
     const { reviews, ...reader } = await listReviews(chapter);
     mayResetClock = reader.mayResetClock !== false;
-    if (reviews.length > 0) onFound();
-    const latest = reviews.findLast(resetsClock);
-    if (latest !== undefined) showInHeader(latest);
+    if (reviews.length > 0) section.closest("details")?.setAttribute("open", "");
+    showReviews(reviews, chapter);
     const emptyMessage = make("li", {}, "No one has signed a review yet.");
     list.replaceChildren(...(reviews.length === 0 ? [emptyMessage] : reviews.map(renderReviewItem)));
   };
-  // Older servers don't support reviews.
-  const loaded = show().catch(() => section.remove());
+  const loaded = show().catch(() =>
+    list.replaceChildren(make("li", {}, "The reviews didn’t load. Reload to try again.")),
+  );
   // A review covers the whole chapter, so it can't be signed below one answer.
   if (actor?.mayPost !== true || findAnswerId() !== undefined) return section;
   const start = makeButton(`Review this ${getPageKind(chapter)}`, () => {
@@ -50,6 +58,7 @@ export function makeReviews(chapter: string, actor: ChapterThreads["actor"], onF
     const form = createReviewForm(chapter, actor, mayResetClock, {
       onSent: async (review) => {
         container.replaceChildren(start);
+        await onSigned();
         status.textContent = resetsClock(review)
           ? "Signed. The due date has been reset."
           : "Signed. The due date hasn’t changed. We notified the owner, or the editors if there’s no owner.";
