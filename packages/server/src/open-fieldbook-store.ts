@@ -13,6 +13,7 @@ import { openStore } from "./data/store.ts";
 import type { Store, StoreSettings } from "./data/store.ts";
 import { noticeMigration } from "./edition/notice-tables.ts";
 import { pageMigrations } from "./edition/page-tables.ts";
+import { titleMigration } from "./threads/restore-titles.ts";
 
 /** Every migration except the thread migrations, which `openStore` always applies. */
 export const allMigrations = [
@@ -29,6 +30,7 @@ export const allMigrations = [
   noticeMigration,
   storeIdMigration,
   shareMigration,
+  titleMigration,
 ];
 
 /**
