@@ -84,7 +84,7 @@ it.each([
   [{ "pages/.pages": "hide: true" }, /order and titles are ignored/],
   [{ "pages/SUMMARY.md": "- [A](a.md)", "pages/b.md": "Text." }, /published here: pages\/b.md\./],
   [
-    Object.fromEntries(["b", "c", "d", "e"].map((name) => [`pages/${name}.md`, "<blink>\n\n<blink>"])),
+    Object.fromEntries(["b", "c", "d", "e"].map((name) => [`pages/${name}.md`, "<blink>\n\n</blink>"])),
     /^.*b.md:1: .*\n.*c.md:1: .*\n.*d.md:1: .*same goes for ours\/pages\/e.md:1\..*$/,
   ],
   [{ "pages/b.md": "[It](c.pdf)", "pages/c.pdf": "", "pages/d.png": "", "pages/_drafts/e.html": "" }, /^$/],
@@ -100,7 +100,7 @@ it("only fails --strict on the checks that 0.5.0 lacked if the edition sets comp
 
 it.each([
   "[a](gone.md)",
-  "<blink>",
+  "<blink>\n\n</blink>",
   "{{ a }}\n\n{% include b %}",
   "{% if a %}",
   "{{#include a}}",
