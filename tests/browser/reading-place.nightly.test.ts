@@ -145,7 +145,7 @@ describe.skipIf(whyNoChromium !== undefined)("the reader's place", () => {
     await visit(first, async (page) => {
       await scrollTo(page, "a-standby", pauseMs);
       await page.evaluate('localStorage.setItem("fieldbook-position:/physics/partial-failure/", "looked-up")');
-      await scrollTo(page, "summary", pauseMs);
+      await scrollTo(page, "summary", stayMs);
       await expect.poll(() => readContinue(page)).toEqual(continuesAt("/physics/partial-failure/"));
       await page.goto(site.url + long);
       await scrollTo(page, "split-brain", pauseMs);

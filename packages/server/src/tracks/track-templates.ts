@@ -48,7 +48,7 @@ const renderShare = ({ trackId, track, leadId, email, isPaused }: Share): Html =
 export const renderSharesSection = (shares: readonly Share[]): Html | false =>
   shares.length > 0 &&
   markup`<h2 id="shared-tracks">Tracks you share</h2>
-    <p>Each lead sees which of that track's steps you've done, and the dates of your passes.</p>
+    <p>Each lead sees which of that track's steps you've done, and when you passed each rehearsal, in how many variations.</p>
     <ul class="threads-list">${shares.map(renderShare)}</ul>`;
 
 /** The first column stays in view while the steps scroll, as they do on a phone. */

@@ -7,7 +7,7 @@ import { getPageAccount } from "../../shared/page-account.ts";
 const requestTimeoutMs = 20_000;
 
 const terms =
-  "A lead that you share with sees which of this track’s steps you’ve done, including any that are added later, and the dates of your passes. They don’t see failed tries, hints, scores, answers, or other tracks. You can stop at any time.";
+  "A lead that you share with sees which of this track’s steps you’ve done, including any that are added later, and when you passed each rehearsal, in how many variations. They don’t see failed tries, hints, scores, answers, or other tracks. You can stop at any time.";
 
 type Change = (action: "share" | "stop", leadId: string) => void;
 
