@@ -19,37 +19,11 @@ import { readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { listDrills } from "./drill-files.ts";
 import { probeLab } from "./probe-lab.ts";
+import type { Step } from "./step.ts";
 import { findStartTrack, listPageSteps, listRehearsalSteps, resolveTracks } from "./tracks.ts";
-import type { Track, TrackRehearsal } from "./tracks.ts";
+import type { Track } from "./tracks.ts";
 
-export interface Step {
-  readonly kind: StepKind;
-  readonly id: string;
-  /** Such as "lab:raft". Stored progress refers to it. */
-  readonly key: string;
-  readonly title: string;
-  readonly url: string;
-  /** An estimate. */
-  readonly minutes: number;
-  /** The chapter that an exercise or drill is based on. */
-  readonly chapter?: string;
-  /** The IDs of a chapter's claims. */
-  readonly claims?: readonly string[];
-  /** A lesson's position in the short book, from 1. No other step has a number. */
-  readonly number?: number | undefined;
-  /** Whether it's on the default path. */
-  readonly isCore?: boolean | undefined;
-  /** Whether it's optional practice that only needs the core. */
-  readonly isSuggested?: boolean | undefined;
-  /** Whether its unit can be finished without it. */
-  readonly isOptional?: boolean;
-  /** The ID of the lesson that an optional step is listed under, if there's one that fits. */
-  readonly under?: string | undefined;
-  readonly isNew?: boolean | undefined;
-  readonly short?: string | undefined;
-  readonly blurb?: string | undefined;
-  readonly rehearsal?: TrackRehearsal;
-}
+export type { Step };
 
 /** A group of steps that an edition can move or extend. */
 export interface Unit {

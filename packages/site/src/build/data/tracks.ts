@@ -6,19 +6,8 @@ import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { getTrackUrl } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
 import { toRehearsalKey } from "../../features/course/progress.ts";
-import type { Step } from "./course.ts";
 import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
-
-/** The details of a rehearsal step. Its `url` leads to its place in the track, which has the command with `--link`. */
-export interface TrackRehearsal {
-  /** The incident's name in a pass link. */
-  readonly name: string;
-  readonly command: string;
-  readonly variations: number;
-  readonly isOwn: boolean;
-  /** The page with its alert. A stock incident has none if an edition hides its runbook. */
-  readonly playUrl: string | undefined;
-}
+import type { Step, TrackRehearsal } from "./step.ts";
 
 export interface Track {
   readonly id: string;
