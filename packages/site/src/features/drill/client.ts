@@ -138,7 +138,7 @@ class Player {
   #showStored(): void {
     if (this.#moves.length === 0 && this.#root.dataset["text"] === undefined) this.#drawPaged();
     const note = this.#container.querySelector("textarea");
-    if (note !== null && note.value !== this.#saved.note) note.value = this.#saved.note;
+    if (note !== null && this.#saved.hasNewNote) note.value = this.#saved.loadNote();
   }
 
   #loadAttempt(): number {
@@ -292,7 +292,7 @@ class Player {
     const previousNote = this.#container.querySelector("textarea");
     patch(this.#container, content);
     const note = this.#container.querySelector("textarea");
-    if (note !== null && note !== previousNote) note.value = this.#saved.note;
+    if (note !== null && note !== previousNote) note.value = this.#saved.loadNote();
     const candidates = this.#focus.flatMap((selector) => this.#container.querySelector<HTMLElement>(selector) ?? []);
     this.#focus = [];
     candidates[0]?.focus();

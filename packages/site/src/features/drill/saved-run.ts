@@ -10,9 +10,13 @@ import { getPlayedKey, getRunKey } from "./drill-data.ts";
  */
 export class SavedRun {
   readonly #id: string;
+  readonly #noteKey: string;
+  /** The stored note that the page last read or wrote. */
+  #knownNote: string | undefined;
 
   constructor(id: string) {
     this.#id = id;
+    this.#noteKey = getBrowserKey("note", id);
   }
 
   get fragment(): string | undefined {
@@ -43,12 +47,19 @@ export class SavedRun {
     return !this.#hasResult || (fragment !== undefined && fragment === this.fragment);
   }
 
-  get note(): string {
-    return loadItem(getBrowserKey("note", this.#id)) ?? "";
+  /** Whether another tab or a sign-in has changed the stored note. */
+  get hasNewNote(): boolean {
+    return loadItem(this.#noteKey) !== this.#knownNote;
+  }
+
+  loadNote(): string {
+    this.#knownNote = loadItem(this.#noteKey);
+    return this.#knownNote ?? "";
   }
 
   saveNote(text: string): void {
-    if (text === "") deleteItem(getBrowserKey("note", this.#id));
-    else storeItem(getBrowserKey("note", this.#id), text);
+    if (text === "") deleteItem(this.#noteKey);
+    else storeItem(this.#noteKey, text);
+    this.#knownNote = loadItem(this.#noteKey);
   }
 }
