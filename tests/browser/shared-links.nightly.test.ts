@@ -104,7 +104,7 @@ describe.skipIf(whyNoChromium !== undefined)("a copied link", { timeout: 240_000
       await page.locator("[data-mutant]").first().click();
       expect(new URL(page.url()).hash).toMatch(/^#bug=/);
       await page.getByLabel("Simulation time").press("PageDown");
-      const player = page.locator("fieldbook-lesson");
+      const player = page.locator(".ls-share");
       const read = (from: Page) => from.locator(".ls-current, .ls-clock").allInnerTexts();
       const link = await copyLink(page, getButton(player, "Copy link"));
       await openElsewhere(link, async (other) => {

@@ -76,13 +76,16 @@ async function keepFieldsAfterBack(page: Page): Promise<string> {
   assert.equal(await page.evaluate(readReviewService), "shop", "Back cleared the readiness review.");
 
   const slider = ".scene-slider [name=stale]";
+  // Another journey may have left this scene on a fix.
+  await page.evaluate(() => localStorage.clear());
   await page.open("/c/dns-caches-hide-a-bad-rollout/");
   await page.click(slider, "", 0.25);
   await page.read(".scene-outcome", /Your settings/);
   const position = await readSlider(page, slider);
+  await page.evaluate(() => localStorage.clear());
   await page.open("/about/");
   await page.back();
-  // A reloaded page would show the default settings, so this also checks that the page was resumed.
+  // With nothing stored, a reloaded page would show the default settings, so this also checks that the page was resumed.
   await page.read(".scene-outcome", /Your settings/);
   assert.equal(await readSlider(page, slider), position, "Back moved the slider.");
   return `kept the readiness review's service name and the slider position (${position})`;
@@ -135,7 +138,6 @@ async function solveExercise(page: Page): Promise<string> {
   await page.open("/exercises/new-then-old/");
   await page.click("#new-then-old button", "Test it");
   assert.match(await page.read(".ex-result h4"), /^Not yet: /);
-  // The editor's parser accepts a duplicate name, so it's the browser that rejects this code.
   const syntaxError = await submitCode(page, "const total = 1;\nconst total = 2;");
   assert.match(syntaxError, /SyntaxError.*total/);
   assert.equal(await page.read(".ex-result .ex-line"), "line 2");

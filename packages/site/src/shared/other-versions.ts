@@ -35,9 +35,8 @@ export const renderOtherVersions = (prefix: string, actions: VersionActions): re
     const row = make(
       "p",
       { class: "other-version" },
-      `${actions.describe(text)} `,
+      make("span", {}, actions.describe(text)),
       makeButton("Swap versions", () => actions.swap(text)),
-      " ",
       makeButton("Delete the other version", () => {
         if (!confirm("Delete the other version? You can’t undo this.")) return;
         deleteItem(key);

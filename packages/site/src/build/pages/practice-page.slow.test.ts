@@ -38,7 +38,8 @@ it("lists every puzzle, drill, exercise, and lab once", () => {
 it("shows two of each kind and one rehearsal, and folds the rest", () => {
   const unfolded = html.replaceAll(/<details.*?<\/details>/gs, "");
   const shown = unfolded.match(/<section class="practice-list">.*?<\/section>/gs)!;
-  expect(shown.map((list) => list.match(/<a /g)?.length)).toEqual([2, 2, 2, 2, 2]);
+  expect(shown.map((list) => list.match(/<dd><a /g)?.length)).toEqual([2, 2, 2, 2, 2]);
+  expect(shown[4]).toContain('<a href="/playground/">');
   expect(shown[0]).toMatch(/First<\/dt><dd><a href="\/c\/puzzle-two-kettles\/"/);
   expect(shown[1]).toMatch(/Investigation 1<.*Investigation 2</s);
   expect(shown[2]).toMatch(/First<\/dt><dd><a href="\/on-call\/nobody-can-open-the-shop\/"/);

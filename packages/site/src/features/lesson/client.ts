@@ -75,8 +75,9 @@ class FieldbookLesson extends HTMLElement {
   #enableLinks(): void {
     const getLink = (): string =>
       new URL(encodeBugLink({ mutant: this.#mutant, time: this.#time }), location.href).href;
-    const button = makeButton(uiText.copyLink, () => void copyLink(button, getLink()));
-    this.#part("clock").before(button, " ");
+    const button = makeButton(uiText.copyLink, () => void copyLink(button, getLink()), { class: "scene-link" });
+    // Another row of controls wouldn't fit on a laptop screen.
+    this.after(make("p", { class: "ls-share not-content" }, button));
     addEventListener("hashchange", () => this.#followLink());
     this.#followLink();
   }
