@@ -56,3 +56,15 @@ it("puts a retitled answer first for both its titles", () => {
     for (const title of [heading.text, heading.answer!.formerTitle!])
       expect.soft(search.search(title)[0]?.entry.id, title).toBe(`${chapter.id}#${heading.id}`);
 });
+
+it.each([
+  ["users can't log in", "i-ve-been-paged"],
+  ["customers can't log in", "i-ve-been-paged"],
+  ["stripe is down", "a-provider-or-dependency-is-down"],
+  ["can't resolve hostname", "dns-lookups-are-failing"],
+  ["checkout is timing out after the deploy", "a-release-is-failing"],
+  ["pods keep restarting", "pods-won-t-start"],
+])("a phone shows the emergency for %s without scrolling", (query, page) => {
+  const top = search.search(query).slice(0, 2);
+  expect(top.map(({ entry }) => entry.id)).toContainEqual(expect.stringContaining(page));
+});

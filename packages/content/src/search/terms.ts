@@ -11,12 +11,26 @@ const stopWords = new Set(
 export const unspacedLetter =
   /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{sc=Hangul}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
 
+const ignoreCase = (source: string): string =>
+  source.replaceAll(/(?<!\\)[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);
+
+/** "Log in," "signed out," and the like, which have nothing to do with logs or signatures. */
+const loginVerb = ignoreCase(
+  [
+    String.raw`(?:log(?:ged|ging)?|sign(?:ed|ing)?)(?:[- ]out|-in)\b`,
+    String.raw`sign(?:ed|ing)? in(?:to)?\b`,
+    // "The log in Kafka" and "logging in production" are about logs, so the words around it have to show a verb.
+    String.raw`log(?<=(?:n['’]?t|not|can|to) log) in(?:to)?\b`,
+    String.raw`log(?:ged|ging)? in\b(?! (?!(?:to|with|as|at|and|or|but|after|since|from|via|for|when|again|is|fails?)\b)\S)`,
+  ].join("|"),
+);
+
 /**
- * A run of unspaced letters, or a word, including an ending such as "'s". "On-call" is one word, because "on" alone is a
- * stop word.
+ * A run of unspaced letters, or a word, including an ending such as "'s". "On-call" and "log in" are each one word,
+ * because "on" and "in" alone are stop words.
  */
 export const wordPattern = new RegExp(
-  String.raw`(?:(?:[Oo]n[- ][Cc]all|ON[- ]CALL)\b|(?:[a-zA-Z\d]|(?!${unspacedLetter.source})[\p{L}\p{M}\p{N}])+)(?:['’][a-z]{1,2}(?![\p{L}\p{N}]))?|${unspacedLetter.source}+`,
+  String.raw`(?:(?:[Oo]n[- ][Cc]all|ON[- ]CALL)\b|${loginVerb}|(?:[a-zA-Z\d]|(?!${unspacedLetter.source})[\p{L}\p{M}\p{N}])+)(?:['’][a-z]{1,2}(?![\p{L}\p{N}]))?|${unspacedLetter.source}+`,
   "gu",
 );
 
@@ -56,6 +70,12 @@ const aliases = new Map([
   ["mongo", "mongodb"],
   ["postgres", "postgresql"],
   ["prod", "production"],
+  // These are `loginVerb`'s spellings, once their spaces are gone.
+  ...["log", "logged", "logging", "sign", "signed", "signing"].flatMap((verb): [string, string][] => [
+    [`${verb}in`, "login"],
+    [`${verb}into`, "login"],
+    [`${verb}out`, "logout"],
+  ]),
 ]);
 
 const fullNames = new Set(aliases.values());
