@@ -8,8 +8,8 @@ import { buildFieldbook, buildZensical } from "./search-sites.ts";
 import { measureSearch } from "./search-visit.ts";
 import type { SearchCost, SearchSite } from "./search-visit.ts";
 
-/** Each takes a different path through the search: a phrase, words, a question, a typo, and an unfinished word. */
-const defaultQueries = ["pull request size", "secrets rotation", "how to run a retrospective", "loging", "observab"];
+/** Each takes a different path through the search: a phrase, words, a question, an acronym, and an unfinished word. */
+const defaultQueries = ["pull request size", "secrets rotation", "how to run a retrospective", "TDD", "observab"];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

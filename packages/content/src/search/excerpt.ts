@@ -37,7 +37,7 @@ export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly E
   if (opening !== "") return markMatches(opening);
   // Code is a last resort, for a word that only appears there.
   const { text: prose, code = "" } = entry;
-  const source = findTerms(prose).length === 0 && findTerms(code).length > 0 ? code : prose;
+  const source = findTerms(code).length > 0 && findTerms(prose).length === 0 ? code : prose;
   const sentences = source.split(/(?<=[.?!]) |(?<=[。？！])|\n/);
   const counts = sentences.map((sentence) => new Set(findTerms(sentence)).size);
   const best = counts.indexOf(counts.reduce((a, b) => Math.max(a, b)));

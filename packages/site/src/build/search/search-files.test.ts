@@ -58,7 +58,10 @@ function createHost(content: SearchContent) {
     Object.assign(host.files, files);
     for (const path of removed) delete host.files[path];
   };
-  return Object.assign(host, { edit, search: (query: string) => engine.search(query, notAborted) });
+  return Object.assign(host, {
+    edit,
+    search: (query: string, maxExcerpts = Infinity) => engine.search({ query, maxExcerpts }, notAborted),
+  });
 }
 
 it("writes the same bytes after any edits as a full build does", () => {
@@ -126,6 +129,13 @@ it("keeps a company's text out of the stock files, and only downloads the text t
   await host.search("the");
   expect(listExcerpts(await host.search("zebra"))).toEqual(["Feed the zebra."]);
   expect(host.requests.filter((path) => path.includes("-text."))).toHaveLength(1);
+});
+
+it("lists the same results with fewer excerpts, and downloads less for them", async () => {
+  const [host, other] = [createHost(zebraSite), createHost(zebraSite)];
+  const [all, few] = [await host.search("note"), await other.search("note", 1)];
+  expect(few.results).toEqual(all.results.map((result, index) => (index === 0 ? result : { ...result, excerpt: [] })));
+  expect(other.requests.length).toBeLessThan(host.requests.length);
 });
 
 it("moves to the new build when a publish has removed the text that it needs", async () => {

@@ -65,6 +65,14 @@ const overviews: readonly KeywordResult[] = [
   },
 ];
 
+/** It only matches a whole query, because "devices are offline" is about something else. */
+export const offlineResult: KeywordResult = {
+  typed: ["offline", "save for offline", "save offline", "read offline", "offline mode", "offline copy", "download"],
+  title: "Save for offline",
+  url: "/about/#read-offline",
+  description: "Keep the whole handbook in this browser, so that it opens when the server or your network is down.",
+};
+
 /** Returns alternative terms for a text, so that table filters match the same terms as search. */
 export function findSynonyms({ lookups }: SiteBook, text: string): string {
   const groups = [...overviews.map(({ typed }) => typed), ...lookups.synonyms.map(({ typed }) => typed)];

@@ -12,6 +12,12 @@ export interface SearchOutcome extends SiteResults {
   readonly lacksText: boolean;
 }
 
+export interface SiteQuery {
+  readonly query: string;
+  /** Default: all the results have excerpts. */
+  readonly maxExcerpts?: number;
+}
+
 interface OpenSite {
   /** The paths of its parts, which identify the build. */
   readonly build: string;
@@ -39,10 +45,14 @@ async function openSite(manifest: SearchManifest, readJson: ReadJson): Promise<O
  * Repeats a search until it has all the text that it reads. The first pass finds the sections that may have the query
  * as a phrase. Their text can change the order, and then the next pass finds the sections that still need an excerpt.
  */
-async function searchWithText({ search, texts }: OpenSite, query: string, signal: AbortSignal): Promise<SearchOutcome> {
+async function searchWithText(
+  { search, texts }: OpenSite,
+  request: SiteQuery,
+  signal: AbortSignal,
+): Promise<SearchOutcome> {
   for (let canDownload = true; ;) {
     signal.throwIfAborted();
-    const { result, missing } = texts.track(() => search(query));
+    const { result, missing } = texts.track(() => search(request.query, request.maxExcerpts));
     if (missing.length === 0 || !canDownload) return { ...result, lacksText: missing.length > 0 };
     canDownload = await texts.download(missing, signal);
   }
@@ -81,11 +91,11 @@ export class SearchEngine {
   }
 
   /** @throws if the index can't be downloaded, or the signal aborts. The next search tries again. */
-  async search(query: string, signal: AbortSignal): Promise<SearchOutcome> {
+  async search(request: SiteQuery, signal: AbortSignal): Promise<SearchOutcome> {
     const site = await this.#open();
-    const outcome = await searchWithText(site, query, signal);
+    const outcome = await searchWithText(site, request, signal);
     if (!outcome.lacksText || !(await this.#isReplaced(site))) return outcome;
     this.#site = undefined;
-    return searchWithText(await this.#open(), query, signal);
+    return searchWithText(await this.#open(), request, signal);
   }
 }

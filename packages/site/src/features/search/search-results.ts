@@ -9,12 +9,20 @@ const debounceMs = 150;
 /** Repeating a whole pasted log would push the results off the screen. */
 const maxEchoLength = 60;
 const maxExpandedOverrides = 3;
+/** About a screenful. The other excerpts are downloaded once the reader scrolls to them. */
+const firstExcerpts = 6;
 
 export class SearchResults {
   readonly #input: HTMLInputElement;
   readonly #count: HTMLElement;
   readonly #results: HTMLElement;
   #latestRequest = 0;
+  /** The query that the results on the page are for. */
+  #shownQuery: string | undefined;
+  /** Watches the results that have no excerpt yet. */
+  readonly #laterResults = new IntersectionObserver((changes) => {
+    if (changes.some(({ isIntersecting }) => isIntersecting)) void this.#addExcerpts();
+  });
 
   constructor(dialog: HTMLDialogElement) {
     const find = <Part extends HTMLElement>(selector: string): Part => {
@@ -35,6 +43,14 @@ export class SearchResults {
     void this.#search();
   }
 
+  /** Returns the first result for the text that's in the field now, or nothing if that changes before there is one. */
+  async findFirstResult(): Promise<HTMLAnchorElement | null> {
+    const input = this.#input.value.trim();
+    if (this.#shownQuery !== input) await this.#search(0);
+    const isCurrent = this.#shownQuery === input && this.#input.value.trim() === input;
+    return isCurrent ? this.#results.querySelector("a") : null;
+  }
+
   /** Moves between the field and the results with the arrow keys. Typing on a result goes back to the field. */
   #moveFocus(event: KeyboardEvent): void {
     if (event.isComposing || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -51,27 +67,44 @@ export class SearchResults {
     next.focus();
   }
 
-  async #search(): Promise<void> {
+  async #search(delayMs = debounceMs): Promise<void> {
     const input = this.#input.value.trim();
     const request = (this.#latestRequest += 1);
     if (input !== "" && this.#count.textContent === "") this.#count.textContent = uiText.searching;
     try {
-      if (input !== "") await new Promise((resolve) => void setTimeout(resolve, debounceMs));
-      const outcome = request === this.#latestRequest ? await searchSite(input) : undefined;
+      if (input !== "") await new Promise((resolve) => void setTimeout(resolve, delayMs));
+      const outcome =
+        request === this.#latestRequest ? await searchSite({ query: input, maxExcerpts: firstExcerpts }) : undefined;
       if (outcome === undefined || request !== this.#latestRequest) return;
       this.#show(input, outcome);
-      const found = input === "" ? undefined : await findThreads(input);
-      if (found !== undefined && request === this.#latestRequest) this.#showThreads(input, found);
+      // Enter shouldn't wait for the server.
+      if (input !== "") void this.#addThreads(input, request);
     } catch {
       if (request !== this.#latestRequest) return;
+      this.#shownQuery = undefined;
       this.#results.replaceChildren();
       this.#count.textContent = uiText.searchFailed;
     }
   }
 
+  /** Fills in the later results where they are, so that the focus and the scroll position stay. */
+  async #addExcerpts(): Promise<void> {
+    this.#laterResults.disconnect();
+    const query = this.#input.value.trim();
+    // The reader has typed more, and that search replaces these results.
+    if (query !== this.#shownQuery) return;
+    const outcome = await searchSite({ query }).catch(() => undefined);
+    if (outcome === undefined || query !== this.#shownQuery) return;
+    const excerpts = new Map(outcome.results.map(({ url, excerpt }) => [url, excerpt]));
+    for (const paragraph of this.#results.querySelectorAll<HTMLElement>("[data-excerpt-of]:empty"))
+      fillExcerpt(paragraph, excerpts.get(paragraph.dataset["excerptOf"]!) ?? []);
+  }
+
   /** Shows matching threads below the book's results, with a notice at the top. */
-  #showThreads(input: string, { threads, counts }: FoundThreads): void {
-    if (threads.length === 0) return;
+  async #addThreads(input: string, request: number): Promise<void> {
+    const found = await findThreads(input);
+    if (found === undefined || found.threads.length === 0 || request !== this.#latestRequest) return;
+    const { threads, counts } = found;
     const viewAllLink = document.createElement("a");
     viewAllLink.href = `/threads/?text=${encodeURIComponent(input)}`;
     viewAllLink.textContent = `${uiText.discussion}: ${counts.open + counts.resolved}`;
@@ -81,8 +114,11 @@ export class SearchResults {
   }
 
   #show(input: string, { results, isWeak, lacksPhrase, lacksText, emergencies, triageUrl }: SearchOutcome): void {
+    this.#shownQuery = input;
     const hadFocus = this.#results.contains(document.activeElement);
     this.#results.replaceChildren(...renderGroups(results));
+    this.#laterResults.disconnect();
+    for (const item of [...this.#results.children].slice(firstExcerpts)) this.#laterResults.observe(item);
     if (hadFocus) (this.#results.querySelector("a") ?? this.#input).focus();
     const query = input.length > maxEchoLength ? `${input.slice(0, maxEchoLength)}…` : input;
     if (input === "") this.#count.textContent = "";
@@ -142,6 +178,11 @@ function renderOverrides(overrides: SiteResult["overrides"]): HTMLElement {
   return list;
 }
 
+function fillExcerpt(paragraph: HTMLElement, excerpt: SiteResult["excerpt"]): void {
+  paragraph.replaceChildren(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
+  paragraph.hidden = excerpt.length === 0;
+}
+
 function renderResult({
   title,
   page,
@@ -165,8 +206,9 @@ function renderResult({
     item.append(line);
   }
   const paragraph = document.createElement("p");
-  paragraph.append(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
-  if (excerpt.length > 0) item.append(paragraph);
+  paragraph.dataset["excerptOf"] = url;
+  fillExcerpt(paragraph, excerpt);
+  item.append(paragraph);
   if (warning !== undefined) item.append(createText("p", warning, "search-warning"));
   if (testStatus !== undefined) item.append(createText("p", testStatus, "search-test"));
   if (overrides.length > 0) item.append(renderOverrides(overrides));

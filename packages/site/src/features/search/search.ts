@@ -1,25 +1,39 @@
 /** Opens the search dialog. The search code and the index load the first time it's opened. */
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { trackImport } from "../../shared/track-import.ts";
+import type { SearchResults } from "./search-results.ts";
 
 const dialog = document.querySelector<HTMLDialogElement>("dialog[data-search]")!;
 const input = dialog.querySelector("input")!;
-let isStarted = false;
+let started: Promise<SearchResults | undefined> | undefined;
 
-async function open(): Promise<void> {
+async function start(): Promise<SearchResults | undefined> {
+  try {
+    const loaded = await trackImport(import("./search-results.ts"));
+    const results = new loaded.SearchResults(dialog);
+    results.start();
+    return results;
+  } catch {
+    started = undefined;
+    dialog.querySelector(".search-count")!.textContent = uiText.searchFailed;
+    return undefined;
+  }
+}
+
+function open(): void {
   if (dialog.open) return;
   // Opened before anything loads, so that no keystroke is lost.
   dialog.showModal();
   input.select();
-  if (isStarted) return;
-  isStarted = true;
-  try {
-    const { SearchResults } = await trackImport(import("./search-results.ts"));
-    new SearchResults(dialog).start();
-  } catch {
-    isStarted = false;
-    dialog.querySelector(".search-count")!.textContent = uiText.searchFailed;
-  }
+  started ??= start();
+}
+
+/** Waits for the current query's results, because the ones on the page may be for another emergency. */
+async function openFirstResult(): Promise<void> {
+  const query = input.value;
+  const results = await started;
+  const link = input.value === query ? await results?.findFirstResult() : undefined;
+  if (dialog.open) link?.click();
 }
 
 /** Stores the query in this page's history entry, so that Back can reopen its results. */
@@ -35,12 +49,12 @@ function restoreSearch(): void {
     input.value = query;
     input.dispatchEvent(new Event("input"));
   }
-  void open();
+  open();
 }
 
 for (const button of document.querySelectorAll<HTMLElement>("[data-search-open]")) {
   button.hidden = false;
-  button.addEventListener("click", () => void open());
+  button.addEventListener("click", open);
 }
 dialog.addEventListener("click", ({ target, ctrlKey, metaKey, shiftKey }) => {
   const link = target instanceof Element ? target.closest("a") : null;
@@ -63,7 +77,7 @@ dialog.querySelector("form")!.addEventListener("submit", (event) => {
   // Enter in the field opens the first result. The button closes the dialog.
   if (event.submitter !== null && document.activeElement !== input) return;
   event.preventDefault();
-  dialog.querySelector<HTMLAnchorElement>(".search-results a")?.click();
+  void openFirstResult();
 });
 document.addEventListener("keydown", (event) => {
   // Inside a shadow root, such as the exercise editor, `target` is only the host.
@@ -73,5 +87,5 @@ document.addEventListener("keydown", (event) => {
   const isShortcut = event.key === "/" ? !isTyping : event.key === "k" && (event.ctrlKey || event.metaKey);
   if (!isShortcut) return;
   event.preventDefault();
-  void open();
+  open();
 });

@@ -1,37 +1,48 @@
 /// <reference lib="webworker" />
+import { manifestFile } from "./index-files.ts";
 import { SearchEngine } from "./search-engine.ts";
-import type { SearchOutcome } from "./search-engine.ts";
+import type { SearchOutcome, SiteQuery } from "./search-engine.ts";
 
 /** A request replaces the one before it, which may then get no response. */
-export interface SearchRequest {
+export interface SearchRequest extends SiteQuery {
   readonly id: number;
-  readonly query: string;
 }
 
 export type SearchResponse = { readonly id: number } & (
-  | { readonly outcome: SearchOutcome }
+  | { readonly outcome: SearchOutcome; readonly downloaded: readonly string[] }
   | { readonly problem: string }
 );
 
 /** The worker is in `workers/`, under whatever path the site has. */
 const root = new URL("..", self.location.href);
 
+/** The URLs that it has downloaded since its last results. */
+const downloaded: string[] = [];
+
+/** Looks in the offline copy, which a browser may not have or allow. A hashed file is the same in every version. */
+const findCached = async (url: URL): Promise<Response | undefined> =>
+  "caches" in self ? caches.match(url, { ignoreVary: true }).catch(() => undefined) : undefined;
+
 const engine = new SearchEngine(async (path, timeoutMs) => {
+  const url = new URL(path, root);
+  const cached = path === manifestFile ? undefined : await findCached(url);
+  if (cached !== undefined) return cached.json();
   const signal = timeoutMs === undefined ? null : AbortSignal.timeout(timeoutMs);
-  const response = await fetch(new URL(path, root), { signal });
+  const response = await fetch(url, { signal });
   if (!response.ok) throw new Error(`${response.url} returned ${response.status}.`);
+  downloaded.push(response.url);
   return response.json();
 });
 
 let latest = new AbortController();
 
-self.addEventListener("message", ({ data: { id, query } }: MessageEvent<SearchRequest>) => {
+self.addEventListener("message", ({ data: { id, ...request } }: MessageEvent<SearchRequest>) => {
   latest.abort();
   latest = new AbortController();
   const { signal } = latest;
   const send = (response: SearchResponse): void => self.postMessage(response);
-  engine.search(query, signal).then(
-    (outcome) => send({ id, outcome }),
+  engine.search(request, signal).then(
+    (outcome) => send({ id, outcome, downloaded: downloaded.splice(0) }),
     (error: unknown) => (signal.aborted ? undefined : send({ id, problem: String(error) })),
   );
 });
