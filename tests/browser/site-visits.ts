@@ -111,11 +111,7 @@ export class SiteVisits {
       if (message.text() === workerBlockedMessage) return;
       if (options.serviceWorkers === "allow" && message.text().includes(unusedPreloadMessage)) return;
       // Offline, a page still looks for comments and reviews on loopback. Only an emulated outage blocks that too.
-      if (
-        message.text().endsWith("ERR_INTERNET_DISCONNECTED") &&
-        /\/(?:placed-threads\?|reviews$)/.test(message.location().url)
-      )
-        return;
+      if (message.text().endsWith("ERR_INTERNET_DISCONNECTED") && message.location().url.includes("/api/v1/")) return;
       if (message.type() === "error" || message.type() === "warning") errors.push(message.text());
     });
     page.on("pageerror", (error) => errors.push(String(error)));

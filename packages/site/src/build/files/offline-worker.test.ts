@@ -1,6 +1,9 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { createContext, runInContext } from "node:vm";
-import { describe, expect, it } from "vitest";
-import { generateWorkerSource } from "./offline-worker.ts";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { buildOfflineFiles, generateWorkerSource, updateOfflineFiles } from "./offline-worker.ts";
 
 const site = "http://127.0.0.1/handbook";
 const page = `${site}/operate/queues/`;
@@ -33,10 +36,15 @@ function createCaches(storage: Storage) {
   return { match, open, keys, delete: (cacheName: string) => Promise.resolve(storage.delete(cacheName)) };
 }
 
-/** Runs one version of the worker with minimal browser stubs. It has no timers, so it can't give up on a slow server. */
+/** Runs one version of the worker with minimal browser stubs. Its timers only fire when `expire` is called. */
 function startVersion(fetch: (path: string) => Promise<Response>, storage: Storage, version = "1") {
   const listeners = new Map<string, (event: object) => void>();
+  const replies: unknown[] = [];
+  const client = { url: page, postMessage: (reply: unknown) => replies.push(reply) };
+  const timers = new Map<object, { fire: () => void; ms: number }>();
   const context = {
+    setTimeout: (fire: () => void, ms: number) => (timers.set(fire, { fire, ms }), fire),
+    clearTimeout: (timer: object) => timers.delete(timer),
     URL,
     Promise,
     Response,
@@ -44,7 +52,7 @@ function startVersion(fetch: (path: string) => Promise<Response>, storage: Stora
     fetch,
     location: new URL(`${site}/offline.js`),
     caches: createCaches(storage),
-    clients: { claim: () => undefined },
+    clients: { claim: () => undefined, matchAll: () => Promise.resolve([client]) },
     addEventListener: (name: string, listener: (event: object) => void) => listeners.set(name, listener),
   };
   runInContext(source.replace("VERSION", version), createContext({ ...context, self: context }));
@@ -62,19 +70,31 @@ function startVersion(fetch: (path: string) => Promise<Response>, storage: Stora
   };
   /** Returns the last reply. */
   const send = async (data: unknown): Promise<unknown> => {
-    const replies: unknown[] = [];
-    await dispatch("message", { data, source: { postMessage: (reply: unknown) => replies.push(reply) } });
+    await dispatch("message", { data, source: client });
     return replies.at(-1);
   };
   const visit = (url = page) => dispatch("fetch", { request: { url, method: "GET" } });
-  return { visit, send, activate: () => dispatch("activate") };
+  /** Returns the response without waiting for the work that follows it. */
+  const request = (url = page) =>
+    new Promise<Response>((respondWith) =>
+      listeners.get("fetch")!({ request: { url, method: "GET" }, respondWith, waitUntil: () => undefined }),
+    );
+  /** Waits for a timer, fires it, and returns its delay. */
+  const expire = async (): Promise<number> => {
+    await expect.poll(() => timers.size, { interval: 1 }).toBe(1);
+    const { fire, ms } = [...timers.values()][0]!;
+    timers.clear();
+    fire();
+    return ms;
+  };
+  return { visit, request, expire, send, activate: () => dispatch("activate") };
 }
 
 function startWorker(fetch: () => Promise<Response>, cachedText?: string) {
   const { pathname } = new URL(page);
   const entries = new Map(cachedText === undefined ? [] : [[pathname, cachedText]]);
-  const { visit } = startVersion(fetch, new Map([["fieldbook /handbook/ 1", entries]]));
-  return { visit, cachedText: () => Promise.resolve(entries.get(pathname)) };
+  const worker = startVersion(fetch, new Map([["fieldbook /handbook/ 1", entries]]));
+  return { ...worker, cachedText: () => Promise.resolve(entries.get(pathname)) };
 }
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -107,7 +127,7 @@ describe("the offline worker", () => {
     expect(await worker.cachedText()).toBe("Queues and tails");
   });
 
-  it("waits for a slow server instead of serving the cached page", async () => {
+  it("waits briefly for a slow server instead of serving the cached page", async () => {
     const worker = startWorker(() => wait(delayMs).then(() => makeResponse("new")), "old");
     expect(await worker.visit()).toBe("new");
     expect(await worker.cachedText()).toBe("new");
@@ -130,6 +150,30 @@ describe("the offline worker", () => {
   ])("passes on a %i with the headers %j", async (status, headers) => {
     const worker = startWorker(() => Promise.resolve(new Response("error", { status, headers })), "old");
     expect(await worker.visit()).toBe("error");
+  });
+
+  it.each([
+    ["before its headers", () => new Promise<Response>(() => {})],
+    ["in its body", () => Promise.resolve(makeResponse(new ReadableStream()))],
+  ])("serves the cached page if the server hangs %s, and waits less until it's back", async (_, hang) => {
+    let fetch = hang;
+    const worker = startWorker(() => fetch(), "<main>old</main>");
+    const visitHanging = async (): Promise<number> => {
+      const [response, waitedMs] = await Promise.all([worker.request(), worker.expire()]);
+      expect(await response.text()).toMatch(/This is a saved copy.*old/);
+      return waitedMs;
+    };
+    const first = await visitHanging();
+    expect(await visitHanging()).toBeLessThan(first);
+    fetch = () => Promise.resolve(makeResponse("<main>old</main>"));
+    expect(await worker.visit()).toBe("<main>old</main>");
+    fetch = hang;
+    expect(await visitHanging()).toBe(first);
+  });
+
+  it("adds a page's final slash without the server", async () => {
+    const response = await startWorker(fetchOffline).request(`${site}/about?a=1`);
+    expect(response.headers.get("Location")).toBe(`${site}/about/?a=1`);
   });
 
   it("never reports a handbook page as missing", async () => {
@@ -172,10 +216,49 @@ describe("saving for offline", () => {
     expect(listVersions()).toEqual(["app", "4"]);
   });
 
+  it("reports a running save to a page that opens during it, and doesn't start another", async () => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const requests: string[] = [];
+    const fetch = (path: string) => (requests.push(path), promise.then(() => makeResponse("text")));
+    const worker = startVersion(fetch, new Map());
+    const saving = worker.send({ type: "save" });
+    for (const type of ["status", "save"]) expect(await worker.send({ type })).toEqual({ state: "saving", percent: 0 });
+    resolve();
+    expect(await saving).toMatchObject({ state: "saved" });
+    expect(requests).toEqual(["/handbook/about/", "/handbook/operate/queues/"]);
+  });
+
   it("says that a private handbook can't be saved", async () => {
     const response = makeResponse("secret");
     response.headers.set("Cache-Control", "private");
     const worker = startVersion(() => Promise.resolve(response), new Map());
     expect(await worker.send({ type: "save" })).toEqual({ state: "private" });
+  });
+});
+
+describe("the list of files", () => {
+  async function build(files: Readonly<Record<string, string>>) {
+    const dir = mkdtempSync(join(tmpdir(), "fieldbook-offline-"));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    for (const [path, content] of Object.entries(files)) {
+      mkdirSync(dirname(join(dir, path)), { recursive: true });
+      writeFileSync(join(dir, path), content);
+    }
+    return buildOfflineFiles(dir, Object.keys(files));
+  }
+
+  const kept = { "c/a/index.html": "a", "recipes/a/run": "b", "published/text.json": "c", ".built-with": "d" };
+
+  it("has every file that a page can link to, and none of the server's", async () => {
+    expect((await build(kept))["offline.js"]).toContain('"files":["/c/a/","/recipes/a/run"]');
+  });
+
+  it("is the same after an update as after a full build", async () => {
+    const before = await build({ ...kept, "index.html": "old", "old.json": "" });
+    const changed = { "index.html": "größer", "a.json": "{}", "published/text.json": "new" };
+    const after = updateOfflineFiles((path) => before[path]!, changed, ["old.json"]);
+    expect(after).toEqual(await build({ ...kept, ...changed }));
+    const edited = updateOfflineFiles((path) => after[path]!, { "a.json": "[]" }, []);
+    expect(edited["offline.js"]).not.toBe(after["offline.js"]);
   });
 });

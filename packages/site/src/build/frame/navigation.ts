@@ -1,6 +1,7 @@
 import { chapterUrl, getChapterSubject } from "@fieldbook/content";
 import type { Navigation, NavigationGroup, NavigationLink } from "../../features/navigation/navigation-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
+import { uiText } from "../../shared/i18n/ui-text.ts";
 import { findAppendix, formatPartTitle, listStepsUnder, outlineContents } from "../data/contents.ts";
 import { getReviewUrl } from "../data/course.ts";
 import type { Step } from "../data/course.ts";
@@ -51,6 +52,7 @@ export function buildNavigation(book: SiteBook, manuals: readonly ManualLink[]):
     })),
     footer: [
       createLink(labels.about, "about"),
+      { title: uiText.saveForOffline, url: "/about/#read-offline" },
       createLink(labels.changes, "changelog"),
       ...(book.edition === undefined ? [] : [createLink(labels.edition, "edition")]),
     ],

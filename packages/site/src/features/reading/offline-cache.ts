@@ -7,8 +7,10 @@ export interface OfflineSite {
   readonly files: readonly string[];
   /** Their total size, uncompressed. */
   readonly bytes: number;
-  /** The directories of files that never change. */
-  readonly hashedDirs: readonly string[];
+  /** The directory of files that never change. */
+  readonly hashedDir: string;
+  /** The directory of the search index, whose files never change either. */
+  readonly searchDir: string;
   /** The HTML that labels a cached page. `{date}` stands for the day that it was cached. */
   readonly label: string;
 }

@@ -48,8 +48,30 @@ function keepLoadedFiles(registration: ServiceWorkerRegistration): void {
   observer.observe({ type: "resource", buffered: true });
 }
 
+/** Chrome's download links bypass the service worker, so they'd fail offline. A `fetch` goes through it. */
+async function downloadThroughWorker({ href, pathname, download }: HTMLAnchorElement): Promise<void> {
+  const link = Object.assign(document.createElement("a"), { href, download });
+  const response = await fetch(href).catch(() => undefined);
+  const content = response?.ok === true && !response.redirected ? await response.blob().catch(() => null) : null;
+  // Without the file, the browser tries the original link, and reports the failure as it usually does.
+  if (content !== null) {
+    // With a text type, the browser might add ".txt" to a script's name.
+    link.href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+    link.download ||= decodeURIComponent(pathname.split("/").at(-1)!);
+  }
+  link.click();
+}
+
+function routeDownload(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>("a[download]") : null;
+  if (link?.href.startsWith(siteUrl("/")) !== true || navigator.serviceWorker.controller === null) return;
+  event.preventDefault();
+  void downloadThroughWorker(link);
+}
+
 async function start(): Promise<void> {
   if (!("serviceWorker" in navigator) || location.protocol === "file:") return;
+  document.addEventListener("click", routeDownload);
   await navigator.serviceWorker.register(siteUrl("/offline.js"));
   const registration = await navigator.serviceWorker.ready;
   if (isFirstPage) keepLoadedFiles(registration);

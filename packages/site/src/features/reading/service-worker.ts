@@ -1,6 +1,6 @@
 /**
  * Caches the pages that a reader visits, and the whole site on request. A cached page is only used if the network or
- * the server fails, and it says so. Responses marked private, such as a team server's, are never cached.
+ * the server fails or hangs, and it says so. Responses marked private, such as a team server's, are never cached.
  */
 import {
   currentCache,
@@ -24,32 +24,57 @@ const paths = new Set(files);
 const toPath = (url: string): string => new URL(url, location.href).pathname.replace("/index.html", "/");
 
 /** A hashed file never changes. A cached page from an earlier version may ask for one that this version doesn't list. */
-const isHashed = (path: string): boolean => site.hashedDirs.some((dir) => path.startsWith(`${root}${dir}/`));
+const isHashed = (path: string): boolean => path.startsWith(`${root}${site.hashedDir}/`);
 
-async function getStatus(): Promise<Reply> {
+/** The search worker reads these from the cache itself, because `respond` would add half to a search's CPU time. */
+const isSearchFile = (path: string): boolean => path.startsWith(`${root}${site.searchDir}/`);
+
+/** How far the running save is. Pages come and go during one, so it belongs to the worker. */
+let progress: Reply | undefined;
+
+async function broadcast(message: Reply): Promise<void> {
+  const pages = await self.clients.matchAll({ includeUncontrolled: true });
+  // Other handbooks on this origin have their own workers.
+  for (const page of pages) if (toPath(page.url).startsWith(root)) page.postMessage(message);
+}
+
+async function getSavedState(): Promise<Reply> {
   const saved = await findSavedCache();
   const state = saved === undefined ? "none" : saved === currentCache ? "saved" : "outdated";
   return { state, megabytes: Math.ceil(site.bytes / 1e6) };
 }
 
 /** Downloads the whole site. After a failure, the next attempt continues where this one stopped. */
-async function save(reply: (message: Reply) => void): Promise<Reply> {
+async function downloadSite(): Promise<Reply> {
   let reported = -1;
   for (const [index, file] of files.entries()) {
     const percent = 5 * Math.floor((20 * index) / files.length);
-    if (percent > reported) reply({ state: "saving", percent });
+    if (percent > reported) await broadcast((progress = { state: "saving", percent }));
     reported = percent;
     const rejected = await download(file, { cache: "no-cache" });
     if (rejected !== undefined) return { state: rejected.ok ? "private" : "failed" };
   }
   await markSaved();
-  return getStatus();
+  return getSavedState();
+}
+
+/** Saves the site unless that's already under way, and reports to every open page. */
+async function save(): Promise<void> {
+  if (progress !== undefined) return broadcast(progress);
+  const outcome = await downloadSite().catch((): Reply => ({ state: "failed" }));
+  progress = undefined;
+  return broadcast(outcome);
+}
+
+async function getStatus(): Promise<Reply> {
+  const saved = await getSavedState();
+  return progress ?? saved;
 }
 
 /** Caches files that a page has already loaded, normally from the browser's HTTP cache. */
 async function keep(urls: readonly string[]): Promise<void> {
   const own = urls.filter((url) => new URL(url).origin === location.origin).map(toPath);
-  for (const path of own) if (paths.has(path) && (await download(path)) !== undefined) return;
+  for (const path of own) if ((paths.has(path) || isSearchFile(path)) && (await download(path)) !== undefined) return;
 }
 
 /** The label goes into the HTML, because a page from an earlier version has no script that would show it. */
@@ -66,6 +91,32 @@ async function label(cached: Response): Promise<Response> {
 /** The builder's progress and error pages are more useful than an old copy. */
 const isServerFailure = ({ status, headers }: Response): boolean => status >= 500 && !headers.has("Fieldbook-Build");
 
+/** How long a request waits for the server if there's a copy to show instead. */
+const serverTimeoutMs = 3_000;
+/** The wait after one request has timed out, so that a page's files don't each take the full time in turn. */
+const hangingTimeoutMs = 300;
+let isServerHanging = false;
+
+/** Returns the server's response once all of it has arrived, or `undefined` if it fails or takes too long. */
+function waitForServer(fresh: Promise<Response>): Promise<Response | undefined> {
+  return new Promise((resolve) => {
+    const giveUp = (): void => {
+      isServerHanging = true;
+      resolve(undefined);
+    };
+    const timer = setTimeout(giveUp, isServerHanging ? hangingTimeoutMs : serverTimeoutMs);
+    const receive = async (): Promise<Response> => {
+      const response = await fresh;
+      await response.clone().arrayBuffer();
+      isServerHanging = false;
+      return response;
+    };
+    void receive()
+      .then(resolve, () => resolve(undefined))
+      .finally(() => clearTimeout(timer));
+  });
+}
+
 async function respond(event: FetchEvent, path: string): Promise<Response> {
   const cached = await findCached(path);
   if (cached !== undefined && isHashed(path)) {
@@ -77,9 +128,12 @@ async function respond(event: FetchEvent, path: string): Promise<Response> {
   // An interrupted response isn't cached. The next visit retries.
   event.waitUntil(fresh.then((response) => store(path, response)).catch(() => undefined));
   if (cached === undefined) return fresh;
-  const response = await fresh.catch(() => undefined);
+  const response = await waitForServer(fresh);
   return response === undefined || isServerFailure(response) ? label(cached.response) : response;
 }
+
+/** Caching the search index can wait until its results are on the screen. */
+const keepDelayMs = 2_000;
 
 self.addEventListener("install", () => void self.skipWaiting());
 self.addEventListener("activate", (event) => event.waitUntil(Promise.all([self.clients.claim(), deleteOldCaches()])));
@@ -87,13 +141,20 @@ self.addEventListener("fetch", (event) => {
   const { method, url } = event.request;
   if (method !== "GET" || new URL(url).origin !== location.origin) return;
   const path = toPath(url);
-  if (paths.has(path) || paths.has(`${path}/`) || isHashed(path)) event.respondWith(respond(event, path));
+  if (isSearchFile(path)) return;
+  // The server would redirect too, but it may be down, and a page's relative links need the slash.
+  if (paths.has(`${path}/`)) event.respondWith(Response.redirect(`${location.origin}${path}/${new URL(url).search}`));
+  else if (paths.has(path) || isHashed(path)) event.respondWith(respond(event, path));
 });
 self.addEventListener("message", (event) => {
   const reply = (message: Reply): void => event.source?.postMessage(message);
   const { type, urls = [] } = event.data as { readonly type?: string; readonly urls?: readonly string[] };
   // Offline, there's nothing new to keep.
   if (type === "keep") event.waitUntil(keep(urls).catch(() => undefined));
+  if (type === "keep later")
+    event.waitUntil(
+      new Promise((resolve) => void setTimeout(resolve, keepDelayMs)).then(() => keep(urls)).catch(() => undefined),
+    );
   if (type === "status") event.waitUntil(getStatus().then(reply));
-  if (type === "save") event.waitUntil(save(reply).then(reply, () => reply({ state: "failed" })));
+  if (type === "save") event.waitUntil(save());
 });
