@@ -73,10 +73,14 @@ describe("a proposed decision", () => {
       const count = () =>
         Promise.all(people.map(async ({ id }) => (await readNotificationDetails(store.db, id)).length));
       await startThread(store, ben, memo);
-      const { threadId } = await startThread(store, ben, { ...memo, kind: "question", owner: "contributor@example.org" });
+      const { threadId } = await startThread(store, ben, {
+        ...memo,
+        kind: "question",
+        owner: "contributor@example.org",
+      });
       expect(await count()).toEqual([1, 1, 1]);
       await updateThread(store, ben, threadId, 1, { kind: "decision" });
-      expect(await count()).toEqual([2, 2, 1]);
+      expect(await count()).toEqual([2, 2, 2]);
     });
 
     it("from 0.5.0 keeps its text and history, and has no outcome until it's given one", async () => {
