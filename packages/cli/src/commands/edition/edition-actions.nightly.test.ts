@@ -1,4 +1,5 @@
 import { readSiteBook } from "@fieldbook/site/static";
+import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, it } from "vitest";
@@ -89,8 +90,9 @@ it("says that pinning won't fix an entry for a cut heading", { timeout: 120_000 
 });
 
 it("prints a command that clears a base edition's outdated override", { timeout: 240_000 }, async () => {
-  const entry =
-    "blocks:\n  - { hide: physics/logs-and-queues#should-i-use-kafka-a-message-queue-or-a-database-table, why: Ours., pin: aaaaaaaaaaaa }\n";
+  const pin = createHash("sha256").update("heading\nAn older title").digest("hex").slice(0, 12);
+  const entry = `blocks:\n  - { after: robust/overload#when-critical-requests-are-being-rejected, why: Ours., text: Call us., pin: "${pin}" }\n`;
+  writeTempFile(`layers/corp/base/${pin}.txt`, "An older title");
   writeTempFile("layers/corp/edition.yaml", `title: Corp\nowner: Us\nbase: fieldbook\n${entry}`);
   writeTempFile("layers/team/edition.yaml", "title: Team\nowner: Us\nbase: corp\n");
   const team = join(dir, "layers/team");
