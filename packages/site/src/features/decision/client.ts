@@ -1,5 +1,6 @@
 /** <fieldbook-decisions>: one decision, or the roll-up of all of them. */
 import { escapeHtml } from "@fieldbook/kernel/internal";
+import { getBrowserKey } from "../../shared/browser-work.ts";
 import { make } from "../../shared/dom.ts";
 import { getPagePath, siteUrl } from "../../shared/site-root.ts";
 import { deleteItem, hasAccount, loadItem, storeItem } from "../../shared/storage.ts";
@@ -24,7 +25,7 @@ import {
   reopen,
 } from "./entries.ts";
 import type { Entries } from "./entries.ts";
-import { decisionsKey, linkedEntriesPrefix, parseEntries } from "./entry-keys.ts";
+import { decisionsKey, parseEntries } from "./entry-keys.ts";
 import { formatMemo } from "./memo.ts";
 import { renderPrintedBasis } from "./print-view.ts";
 import type { TeamView } from "./team-view.ts";
@@ -35,7 +36,7 @@ const getToday = (): string => new Date().toLocaleDateString("sv");
 
 const loadEntries = (): Entries => parseEntries(loadItem(decisionsKey));
 
-const linkedKey = linkedEntriesPrefix + getPagePath();
+const linkedKey = getBrowserKey("numbers", getPagePath());
 
 function loadLinkedEntries(): Entries | undefined {
   const text = loadItem(linkedKey);

@@ -3,9 +3,6 @@ import type { DecisionInput } from "@fieldbook/content/browser";
 
 export const decisionsKey = "fieldbook-decisions";
 
-/** Starts the key of the entries that came from a link. The rest of it is the page's path. */
-export const linkedEntriesPrefix = "fieldbook-linked-decisions:";
-
 /** Text by key: "servers" for a shared number, and "DECISION.NAME" for everything else. */
 export type Entries = Readonly<Record<string, string>>;
 
