@@ -237,7 +237,7 @@ async function openSite(
 ) {
   const { folder } = options;
   // Read the files first, so that a bad one leaves the replaced site fully working.
-  const text = readPublishedText(folder);
+  const text = readPublishedText(folder, replaced?.text);
   const tracks = readPublishedTracks(folder);
   const services = await openServices(settings, folder, store);
   await replaced?.retire();

@@ -1,13 +1,11 @@
 /** The queries that a publish needs to move threads to its revision. */
 import { readAnchor } from "@fieldbook/content/anchors";
+import { sql } from "kysely";
 import type { Kysely } from "kysely";
 import type { AnchorTables } from "./anchor-tables.ts";
 import type { PlacedThread } from "./reuse-locations.ts";
 
 type Database = Kysely<AnchorTables>;
-
-/** The number of recent revisions to retain even without anchors, so that rollbacks can reuse them. */
-const retainedRevisions = 3;
 
 /** Lists the anchors that have no location in a revision yet. */
 export const listUnlocatedAnchors = (db: Database, revision: string) =>
@@ -29,7 +27,13 @@ export async function listPlacedThreads(
   current: string,
 ): Promise<readonly PlacedThread[]> {
   const bases = await listUnlocatedAnchors(db, current);
-  const rows = await db.selectFrom("anchor_place").selectAll().where("revision", "=", previous).execute();
+  const located = db.selectFrom("anchor_place").select("thread_id").where("revision", "=", current);
+  const rows = await db
+    .selectFrom("anchor_place")
+    .selectAll()
+    .where("revision", "=", previous)
+    .where("thread_id", "not in", located)
+    .execute();
   const locations = new Map(rows.map((row) => [row.thread_id, row]));
   return bases.flatMap(({ state, ...base }) => {
     const location = locations.get(base.thread_id);
@@ -59,30 +63,52 @@ export async function insertPlace(db: Database, location: AnchorTables["anchor_p
     .execute();
 }
 
-const selectNewestRevisions = (db: Database) =>
-  db.selectFrom("anchor_revision").select("id").orderBy("published_at", "desc").orderBy("id");
-
-export const findNewestOtherRevision = async (db: Database, current: string): Promise<string | undefined> =>
-  (await selectNewestRevisions(db).where("id", "!=", current).limit(1).executeTakeFirst())?.id;
-
-/** Deletes old revisions that no anchor refers to. Locations can be recomputed. */
-export async function pruneRevisions(db: Database, current: string): Promise<void> {
+/**
+ * Moves the threads on unchanged pages to a new revision in two statements, without reading them. That only covers a
+ * thread whose anchor is from the previous revision, and was found there as it is.
+ *
+ * @param changedPages The pages that were edited or removed.
+ */
+export async function carryOverThreads(
+  db: Database,
+  previous: string,
+  current: string,
+  changedPages: readonly string[],
+): Promise<void> {
   await db.transaction().execute(async (tx) => {
-    const newest = await selectNewestRevisions(tx).limit(retainedRevisions).execute();
-    const retainedIds = [...newest.map(({ id }) => id), current];
-    await tx.deleteFrom("anchor_place").where("revision", "not in", retainedIds).execute();
-    await tx
-      .deleteFrom("anchor_revision")
-      .where("id", "not in", retainedIds)
-      .where(({ not, exists, selectFrom }) =>
-        not(
-          exists(
-            selectFrom("anchor_base")
-              .select("anchor_base.thread_id")
-              .whereRef("anchor_base.revision", "=", "anchor_revision.id"),
-          ),
-        ),
+    const unmoved = tx
+      .selectFrom("anchor_place as place")
+      .innerJoin("anchor_base as base", "base.thread_id", "place.thread_id")
+      .innerJoin("thread", "thread.id", "place.thread_id")
+      .leftJoin("anchor_place as located", (join) =>
+        join.onRef("located.thread_id", "=", "place.thread_id").on("located.revision", "=", current),
       )
+      .where("place.revision", "=", previous)
+      .where("base.revision", "=", previous)
+      .where("place.state", "=", "exact")
+      .whereRef("place.chapter", "=", "thread.chapter")
+      .where("located.thread_id", "is", null)
+      .$if(changedPages.length > 0, (query) => query.where("place.chapter", "not in", changedPages));
+    const copied = ["thread_id", "state", "chapter", "block", "span_start", "span_end", "confirmed", "change"] as const;
+    await tx
+      .insertInto("anchor_place")
+      .columns(["revision", ...copied])
+      .expression(
+        unmoved.select(sql.val(current).as("revision")).select(copied.map((name) => `place.${name}` as const)),
+      )
+      .onConflict((conflict) => conflict.columns(["revision", "thread_id"]).doNothing())
+      .execute();
+    const carried = tx
+      .selectFrom("anchor_place")
+      .select("thread_id")
+      .where("revision", "=", current)
+      .where("state", "=", "exact")
+      .$if(changedPages.length > 0, (query) => query.where("chapter", "not in", changedPages));
+    await tx
+      .updateTable("anchor_base")
+      .set({ revision: current, refused: 0 })
+      .where("revision", "=", previous)
+      .where("thread_id", "in", carried)
       .execute();
   });
 }

@@ -18,18 +18,18 @@ import type { AnchorTables, BaseAnchor } from "./anchor-tables.ts";
 import { followRenamedChapters } from "./renamed-chapters.ts";
 import { keepAlphanumerics, findAlphanumericSpan } from "./alphanumerics.ts";
 import { findLocationToConfirm, readChange, serializeChange } from "./anchor-change.ts";
-import { indexGradually, readChapters } from "./published-text.ts";
+import { indexGradually } from "./published-text.ts";
 import type { PublishedText } from "./published-text.ts";
 import {
+  carryOverThreads,
   deleteOutdatedPlaces,
-  findNewestOtherRevision,
   insertPlace,
   listPlacedThreads,
   listUnlocatedAnchors,
-  pruneRevisions,
 } from "./anchor-queries.ts";
 import { locateThreads } from "./locate-threads.ts";
 import { findUnmovedText, listSettledThreads } from "./reuse-locations.ts";
+import { findNewestOtherRevision, loadRevision, pruneRevisions, saveRevision } from "./stored-revisions.ts";
 import { TextChanges } from "./text-changes.ts";
 import type { Chapters } from "./text-changes.ts";
 import { runGradually } from "./run-gradually.ts";
@@ -70,12 +70,7 @@ export class AnchorResolver {
    */
   async publish(replaced?: PublishedText): Promise<void> {
     const { revision: id, chapters } = this.text;
-    const row = { id, published_at: this.#store.now(), chapters: JSON.stringify(chapters) };
-    await this.#db
-      .insertInto("anchor_revision")
-      .values(row)
-      .onConflict((conflict) => conflict.column("id").doNothing())
-      .execute();
+    await saveRevision(this.#store, this.text);
     await followMovedPages(this.#store, this.text);
     await deleteOutdatedPlaces(this.#db, id);
     await this.#reuseLocations(replaced);
@@ -85,7 +80,7 @@ export class AnchorResolver {
       id,
       chapters.map((chapter) => chapter.id),
     );
-    await pruneRevisions(this.#db, id);
+    await pruneRevisions(this.#store, this.text);
   }
 
   /** Resolves anchors with no location in this revision, such as those created by a process serving another one. */
@@ -106,10 +101,11 @@ export class AnchorResolver {
   async #reuseLocations(replaced?: PublishedText): Promise<void> {
     const { revision, chapters } = this.text;
     const previous = replaced?.revision ?? (await findNewestOtherRevision(this.#db, revision));
-    const threads = previous === undefined ? [] : await listPlacedThreads(this.#db, previous, revision);
-    const before = threads.length === 0 ? undefined : await this.#loadChapters(previous ?? null, replaced);
-    if (before === undefined) return;
+    const before = previous === revision ? undefined : await this.#loadChapters(previous ?? null, replaced);
+    if (previous === undefined || before === undefined) return;
     const changes = new TextChanges(before, chapters);
+    await carryOverThreads(this.#db, previous, revision, changes.listChangedPages());
+    const threads = await listPlacedThreads(this.#db, previous, revision);
     await this.#writeInBatches(threads, async (tx, thread) => {
       const unmoved = findUnmovedText(thread, changes);
       if (unmoved !== undefined) await this.#saveLocation(tx, thread.base, thread.anchor, unmoved);
@@ -131,9 +127,7 @@ export class AnchorResolver {
     if (revision === null) return undefined;
     if (revision === this.text.revision) return this.text.chapters;
     if (revision === replaced?.revision) return replaced.chapters;
-    const query = this.#db.selectFrom("anchor_revision").select("chapters").where("id", "=", revision);
-    const row = await query.executeTakeFirst();
-    return row && readChapters(row.chapters);
+    return loadRevision(this.#db, revision, this.text.chapters);
   }
 
   async #resolve(bases: readonly BaseAnchor[], before: Chapters | undefined): Promise<void> {

@@ -1,6 +1,7 @@
 import type { AnchorState } from "@fieldbook/content/anchors";
 import type { ColumnDataType, Kysely } from "kysely";
 import { sql } from "kysely";
+import { createHash } from "node:crypto";
 import { getBinaryTextType } from "../data/dialects.ts";
 import type { Migration } from "../data/migrations.ts";
 import type { Tables } from "../data/schema.ts";
@@ -10,9 +11,18 @@ import type { Store } from "../data/store.ts";
 interface RevisionTable {
   readonly id: string;
   readonly published_at: number;
-  /** JSON. */
+  /** The hashes of its pages, as a JSON array. */
   readonly chapters: string;
 }
+
+/** One version of a chapter or page, retained while any revision has it. */
+interface PageTable {
+  readonly hash: string;
+  /** JSON. */
+  readonly chapter: string;
+}
+
+export const hashPage = (json: string): string => createHash("sha256").update(json).digest("hex").slice(0, 20);
 
 /**
  * The anchor used to locate a thread. It's refreshed when its text is found in a new revision, or when the author
@@ -50,6 +60,7 @@ interface LocationTable {
 
 export interface AnchorTables extends Tables {
   readonly anchor_revision: RevisionTable;
+  readonly anchor_page: PageTable;
   readonly anchor_base: BaseTable;
   readonly anchor_place: LocationTable;
 }
@@ -95,4 +106,36 @@ const anchors: Migration = {
   },
 };
 
-export const anchorMigrations: readonly Migration[] = [anchors];
+/** Each revision used to hold a copy of every page. */
+const sharedPages: Migration = {
+  name: "1170-shared-pages",
+  up: async (untyped, kind) => {
+    const db = untyped as unknown as Kysely<AnchorTables>;
+    const text = sql.raw(getBinaryTextType(kind)) as unknown as ColumnDataType;
+    await db.schema
+      .createTable("anchor_page")
+      .addColumn("hash", text, (column) => column.primaryKey())
+      .addColumn("chapter", "text", (column) => column.notNull())
+      .execute();
+    const stored = new Set<string>();
+    // One at a time, because a revision can take many megabytes.
+    for (const { id } of await db.selectFrom("anchor_revision").select("id").execute()) {
+      const row = await db
+        .selectFrom("anchor_revision")
+        .select("chapters")
+        .where("id", "=", id)
+        .executeTakeFirstOrThrow();
+      const pages = (JSON.parse(row.chapters) as unknown[])
+        .map((chapter) => JSON.stringify(chapter))
+        .map((chapter) => ({ hash: hashPage(chapter), chapter }));
+      for (const page of pages) {
+        if (!stored.has(page.hash)) await db.insertInto("anchor_page").values(page).execute();
+        stored.add(page.hash);
+      }
+      const chapters = JSON.stringify(pages.map(({ hash }) => hash));
+      await db.updateTable("anchor_revision").set({ chapters }).where("id", "=", id).execute();
+    }
+  },
+};
+
+export const anchorMigrations: readonly Migration[] = [anchors, sharedPages];

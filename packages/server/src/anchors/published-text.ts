@@ -1,7 +1,7 @@
 import { indexInSteps } from "@fieldbook/content/anchors";
 import type { AnchorChapter, Revision } from "@fieldbook/content/anchors";
 import type { PublishedSources } from "@fieldbook/content/edits";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";
 import { StoreError } from "../data/store-error.ts";
@@ -25,6 +25,8 @@ export interface PublishedText {
   readonly outdatedAnswers?: readonly OutdatedAnswer[] | undefined;
   /** Each block's file and lines. Absent for the handbook, and for a site that doesn't list them. */
   readonly sources?: PublishedSources | undefined;
+  /** The files that it was read from, by hash. The next revision only reads the ones that have changed. */
+  readonly parts?: ReadonlyMap<string, TextPart>;
 }
 
 const rangeEntries = { line: v.number(), nextLine: v.optional(v.number()) };
@@ -87,7 +89,7 @@ export type PublishedPage = v.InferOutput<typeof pageSchema>;
 
 const blockKinds = ["heading", "paragraph", "list", "table", "code", "quote", "rule", "claim"] as const;
 
-const chaptersSchema = v.array(
+const chapterSchema = v.pipe(
   v.object({
     id: v.string(),
     blocks: v.array(
@@ -103,59 +105,98 @@ const chaptersSchema = v.array(
       }),
     ),
   }),
+  v.transform(({ id, blocks }): AnchorChapter => ({
+    id,
+    blocks: blocks.map((block) => ({ ...block, section: block.section })),
+  })),
 );
 
-const textSchema = v.object({
-  revision: v.pipe(v.string(), v.regex(/^[0-9a-f]{12}$/)),
-  chapters: chaptersSchema,
+/** Some of the pages. The index is a part too, and a small site can have everything there. */
+const partSchema = v.object({
+  chapters: v.optional(v.array(chapterSchema), []),
+  titles: v.optional(v.record(v.string(), v.string()), {}),
   pages: v.optional(v.array(pageSchema)),
   editLinks: v.optional(v.array(editLinkSchema)),
-  outdatedAnswers: v.optional(v.array(outdatedAnswerSchema)),
   sources: v.optional(sourcesSchema),
-  titles: v.record(v.string(), v.string()),
-  claims: v.record(v.string(), v.string()),
 });
 
-const withSections = (chapters: v.InferOutput<typeof chaptersSchema>): readonly AnchorChapter[] =>
-  chapters.map(({ id, blocks }) => ({ id, blocks: blocks.map((block) => ({ ...block, section: block.section })) }));
+type TextPart = v.InferOutput<typeof partSchema>;
+
+const indexSchema = v.object({
+  ...partSchema.entries,
+  revision: v.pipe(v.string(), v.regex(/^[0-9a-f]{12}$/)),
+  claims: v.record(v.string(), v.string()),
+  outdatedAnswers: v.optional(v.array(outdatedAnswerSchema)),
+  /** The other parts' paths are relative to the index. */
+  parts: v.optional(v.array(v.object({ file: v.string(), hash: v.string() })), []),
+});
 
 /** Builds an index without holding up requests. The whole handbook takes several hundred milliseconds. */
 export const indexGradually = (chapters: readonly AnchorChapter[]): Promise<Revision> =>
   runGradually(indexInSteps(chapters));
 
-/** Parses stored chapters. */
-export const readChapters = (json: string): readonly AnchorChapter[] =>
-  withSections(v.parse(chaptersSchema, JSON.parse(json)));
+/** Parses a stored chapter. */
+export const readChapter = (json: string): AnchorChapter => v.parse(chapterSchema, JSON.parse(json));
+
+function readFile<Schema extends v.GenericSchema>(path: string, schema: Schema): v.InferOutput<Schema> {
+  const json = readFileSync(path, "utf8");
+  try {
+    return v.parse(schema, JSON.parse(json));
+  } catch (error) {
+    throw new StoreError(`${path} is invalid. Rebuild the site.`, { cause: error });
+  }
+}
+
+/** Returns `undefined` if no part has the list, which isn't the same as an empty one. */
+const joinLists = <Item>(lists: readonly (readonly Item[] | undefined)[]): readonly Item[] | undefined =>
+  lists.every((list) => list === undefined) ? undefined : lists.flatMap((list) => list ?? []);
+
+/** There's an entry for every block of the site, and only a suggestion needs them, so they're merged on first use. */
+function joinSources(parts: readonly TextPart[]): PublishedSources | undefined {
+  const all = parts.flatMap(({ sources }) => sources ?? []);
+  let blocks: PublishedSources["blocks"] | undefined;
+  let hashes: PublishedSources["hashes"] | undefined;
+  return (
+    all[0] && {
+      edition: all[0].edition,
+      get blocks() {
+        return (blocks ??= Object.fromEntries(all.flatMap((sources) => Object.entries(sources.blocks))));
+      },
+      get hashes() {
+        return (hashes ??= Object.fromEntries(all.flatMap((sources) => Object.entries(sources.hashes))));
+      },
+    }
+  );
+}
 
 /**
  * Reads the text published by the site build.
  *
+ * @param replaced An earlier revision, whose unchanged parts are reused.
  * @returns Undefined if the site was built without it. Threads then attach only to chapters.
- * @throws StoreError if the file is invalid.
+ * @throws StoreError if a file is invalid.
  */
-export function readPublishedText(siteDir: string): PublishedText | undefined {
-  const path = join(siteDir, "published", "text.json");
-  let json: string;
-  try {
-    json = readFileSync(path, "utf8");
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw error;
-  }
-  try {
-    const { revision, chapters, titles, claims, ...edition } = v.parse(textSchema, JSON.parse(json));
-    const parsed = withSections(chapters);
-    let indexing: Promise<Revision> | undefined;
-    return {
-      revision,
-      chapters: parsed,
-      ...edition,
-      // Built lazily, because it's rarely needed unless the text has changed.
-      loadIndex: () => (indexing ??= indexGradually(parsed)),
-      titles: new Map(Object.entries(titles)),
-      claims: new Map(Object.entries(claims)),
-    };
-  } catch (error) {
-    throw new StoreError(`${path} is invalid. Rebuild the site.`, { cause: error });
-  }
+export function readPublishedText(siteDir: string, replaced?: PublishedText): PublishedText | undefined {
+  const dir = join(siteDir, "published");
+  if (statSync(join(dir, "text.json"), { throwIfNoEntry: false }) === undefined) return undefined;
+  const index = readFile(join(dir, "text.json"), indexSchema);
+  const parts = new Map(
+    index.parts.map(({ file, hash }) => [hash, replaced?.parts?.get(hash) ?? readFile(join(dir, file), partSchema)]),
+  );
+  const all = [index, ...parts.values()];
+  const chapters = all.flatMap((part) => part.chapters);
+  let indexing: Promise<Revision> | undefined;
+  return {
+    revision: index.revision,
+    chapters,
+    // Built lazily, because it's rarely needed unless the text has changed.
+    loadIndex: () => (indexing ??= indexGradually(chapters)),
+    titles: new Map(all.flatMap(({ titles }) => Object.entries(titles))),
+    claims: new Map(Object.entries(index.claims)),
+    pages: joinLists(all.map(({ pages }) => pages)),
+    editLinks: joinLists(all.map(({ editLinks }) => editLinks)),
+    outdatedAnswers: index.outdatedAnswers,
+    sources: joinSources(all),
+    parts,
+  };
 }

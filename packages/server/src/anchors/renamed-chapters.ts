@@ -8,6 +8,7 @@ async function findSuccessors(
   revision: string,
   chapters: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
+  const kept = chapters.filter((id) => !id.startsWith("pages/"));
   const rows = await db
     .selectFrom("anchor_place as earlier")
     .innerJoin("anchor_place as today", "today.thread_id", "earlier.thread_id")
@@ -15,7 +16,7 @@ async function findSuccessors(
     .select(sql<number>`count(distinct today.thread_id)`.as("threads"))
     .where("today.revision", "=", revision)
     .where("earlier.revision", "!=", revision)
-    .where("earlier.chapter", "not in", chapters)
+    .$if(kept.length > 0, (query) => query.where("earlier.chapter", "not in", kept))
     // An edition's pages only move on the evidence in moved-pages.ts.
     .where("earlier.chapter", "not like", "pages/%")
     .groupBy(["earlier.chapter", "today.chapter"])

@@ -26,6 +26,7 @@ export class TextChanges {
     this.#after = new Map(after.map(({ id, blocks }) => [id, blocks]));
     const same = after.filter(({ id, blocks }) => {
       const old = this.#before.get(id);
+      if (old === blocks) return true;
       return old?.length === blocks.length && blocks.every((block, index) => isSameBlock(block, old[index]));
     });
     this.#samePages = new Set(same.map(({ id }) => id));
@@ -33,6 +34,11 @@ export class TextChanges {
 
   isPageUnchanged(page: string): boolean {
     return this.#samePages.has(page);
+  }
+
+  /** Lists the pages that were edited or removed. */
+  listChangedPages(): readonly string[] {
+    return [...this.#before.keys()].filter((page) => !this.isPageUnchanged(page));
   }
 
   /** Identical blocks are numbered in order, so on a page that has changed, a copy's ID may now be another copy's. */

@@ -9,6 +9,7 @@ import type { StoreKind } from "./dialects.ts";
 export const ownTables: ReadonlySet<string> = new Set([
   "account",
   "anchor_base",
+  "anchor_page",
   "anchor_place",
   "anchor_revision",
   "answer_notice",

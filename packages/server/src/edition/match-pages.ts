@@ -48,6 +48,7 @@ export function matchPages(
     (title !== page.title && [...unmatched].some((other) => other.title === title));
   const listUnmatchedRows = (): readonly PageRow[] => rows.filter((row) => !matches.has(row));
   for (const { getKey, listKeys, isName } of evidence) {
+    if (unmatched.size === 0) break;
     const rowsByKey = Map.groupBy(listUnmatchedRows(), getKey);
     const keyed = [...unmatched].flatMap((page) => listKeys(page).map((key) => ({ key, page })));
     for (const [key, [first, second]] of Map.groupBy(keyed, (entry) => entry.key)) {

@@ -2,7 +2,6 @@
 import { Hono } from "hono";
 import { sql } from "kysely";
 import type { Transaction } from "kysely";
-import { isDeepStrictEqual } from "node:util";
 import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import { matchPages } from "./match-pages.ts";
@@ -62,9 +61,17 @@ async function moveDiscussion(tx: Transaction<PageTables>, from: string, to: str
     await tx.updateTable(table).set({ chapter: to }).where("chapter", "=", from).execute();
 }
 
-function haveSameRows(stored: readonly PageRow[], rows: readonly PageRow[]): boolean {
-  const indexRows = (list: readonly PageRow[]) => new Map(list.map((row) => [row.id, { ...row }]));
-  return isDeepStrictEqual(indexRows(stored), indexRows(rows));
+/** Writing nothing for the same pages lets the server restart on a full disk. */
+async function saveRows(tx: Transaction<PageTables>, stored: readonly PageRow[], rows: readonly PageRow[]) {
+  const outdated = new Map(stored.map((row) => [row.id, row]));
+  const changed = rows.filter((row) => {
+    const old = outdated.get(row.id);
+    const isSame = old !== undefined && (Object.keys(row) as (keyof PageRow)[]).every((key) => row[key] === old[key]);
+    if (isSame) outdated.delete(row.id);
+    return !isSame;
+  });
+  for (const id of outdated.keys()) await tx.deleteFrom("published_page").where("id", "=", id).execute();
+  for (const row of changed) await tx.insertInto("published_page").values(row).execute();
 }
 
 /** Compares the edition's pages with the last ones published, and moves what belongs to them. Running it again changes nothing. */
@@ -88,16 +95,14 @@ export async function followMovedPages(store: Store, text: PublishedText): Promi
         await moveDiscussion(tx, from, `moving:${from}`);
       }
       for (const [from, to] of moves) await moveDiscussion(tx, `moving:${from}`, to);
-      // Writing nothing for the same pages lets the server restart on a full disk.
-      if (haveSameRows(stored, rows)) return;
-      await tx.deleteFrom("published_page").execute();
-      for (const row of rows) await tx.insertInto("published_page").values(row).execute();
+      await saveRows(tx, stored, rows);
     });
 }
 
 /** Redirects every URL that this server has published a page under, including those that the build has no history for. */
 export async function createPageRedirects(store: Store, text: PublishedText | undefined): Promise<Hono> {
-  const rows = await toPageDatabase(store.db).selectFrom("published_page").select(["id", "moved_to"]).execute();
+  const query = toPageDatabase(store.db).selectFrom("published_page").select(["id", "moved_to"]);
+  const rows = await query.where("moved_to", "is not", null).execute();
   const moved = rows.filter(
     ({ id, moved_to }) => moved_to !== null && text?.titles.has(moved_to) === true && !text.titles.has(id),
   );
