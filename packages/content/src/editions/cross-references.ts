@@ -58,10 +58,14 @@ function linkNumber(
   );
 }
 
-/** Points links and quoted numbers at targets that the edition has, in place. Returns the problems in the edition's text. */
-export function repairReferences(pages: readonly Chapter[]): readonly ContentError[] {
+/**
+ * Points links and quoted numbers at targets that the edition has, in place. Returns the problems in the edition's text.
+ *
+ * @param toRepair The pages whose links to repair. Default: all of them.
+ */
+export function repairReferences(pages: readonly Chapter[], toRepair = pages): readonly ContentError[] {
   const warnings: ContentError[] = [];
-  for (const page of pages) {
+  for (const page of toRepair) {
     const repair = (node: Nodes): ContentError | undefined => {
       if (node.type === "chapterLink") return repairLink(node, locateNode(node, page.path), pages);
       if (node.type !== "claimNumber" || page.claims.includes(node.claim)) return undefined;

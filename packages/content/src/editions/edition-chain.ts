@@ -35,3 +35,6 @@ export function readChain(path: string, descendants: readonly EditionDir[] = [])
   }
   return [...readChain(basePath, [...descendants, dir]), link];
 }
+
+/** Lists the local paths of an edition's bases, lowest first, and then its own. */
+export const listChainDirs = (path: string): readonly string[] => readChain(path).map(({ dir }) => dir.path);

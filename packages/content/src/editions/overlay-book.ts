@@ -9,13 +9,13 @@ import { readFrontMatter } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { toTitle } from "../pages/page-title.ts";
 import type { PageReader } from "../pages/draft-page.ts";
-import { isUnpublished } from "../pages/unpublished.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";
 import type { BaseTexts } from "./base-texts.ts";
 import { overlayClaims } from "./edition-claims.ts";
 import { parseAction } from "./edition-file.ts";
 import type { EditionPlan, PageEntry } from "./edition-file.ts";
 import type { EditionDir } from "./edition-dir.ts";
+import { createFileReader } from "./edition-files.ts";
 import { forwardMergedAnchors, reserveMergedPages } from "./merged-answers.ts";
 import { getAdditionState, listHiddenIds } from "./override.ts";
 import type { Override, PinnedText } from "./override.ts";
@@ -67,18 +67,7 @@ export function overlayBook(
     glossary: glossary.glossary,
     merges: baseDraft.merges,
     readHandbookFile: baseDraft.readHandbookFile,
-    // Falling back to the base lets a copy of a handbook page keep its figures and recipes.
-    readFile: (name) => {
-      const file = `pages/${name}`;
-      if (!dir.has(file) || isUnpublished(dir, file)) return baseDraft.readFile?.(name);
-      return {
-        path: dir.resolvePath(file),
-        // Some callers only ask whether a file exists, and it may be an image.
-        get text() {
-          return dir.read(file);
-        },
-      };
-    },
+    readFile: createFileReader(dir, baseDraft.readFile, reader.included),
   };
   const pages = overlayPages(baseDraft, { plan, dir, base, vocabulary, reader });
   const rings = overlayRings(pages.parts, baseDraft.ledger, plan, dir);

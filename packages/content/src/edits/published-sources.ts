@@ -1,12 +1,10 @@
 /** The blocks' sources, as a site build publishes them for the server. It has no Markdown, which may have private comments. */
 import { decodeForEditing, EncodingError } from "@fieldbook/input/decode-text";
-import type { Nodes } from "mdast";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Chapter } from "../chapter.ts";
 import type { EditionBook } from "../editions/assemble-edition.ts";
 import { hashContent } from "../parse/canonical-text.ts";
-import { flattenNodes } from "../parse/flatten-nodes.ts";
 import { listBlockSources } from "./block-source.ts";
 import type { BlockSource } from "./block-source.ts";
 import { EditError } from "./edit-error.ts";
@@ -43,27 +41,16 @@ export function listPageSources(page: Chapter, ordinaryPages: readonly Chapter[]
     : sources;
 }
 
-/** Returns the targets of a page's links, as `PAGE#BLOCK`. */
-function listLinkTargets({ id, blocks }: Chapter): readonly string[] {
-  const roots = blocks
-    .flatMap((block) => (block.kind === "lens" ? block.blocks : block))
-    .flatMap((block): Nodes | readonly Nodes[] => ("content" in block ? block.content : []));
-  return flattenNodes(roots).flatMap((node) => {
-    if (node.type === "chapterLink") return `${node.chapter}#${node.fragment}`;
-    return node.type === "link" && node.url.startsWith("#") ? id + node.url : [];
-  });
-}
-
+/** @param pages The pages to cover. Default: the chapters and the ordinary pages. */
 export function publishSources(
-  book: Pick<EditionBook, "edition" | "parts" | "pages">,
+  book: Pick<EditionBook, "edition" | "outline" | "parts" | "pages">,
   bookDir: string,
+  pages: readonly Chapter[] = [...book.parts.flatMap(({ chapters }) => chapters), ...book.pages],
 ): PublishedSources {
-  const pages = [...book.parts.flatMap(({ chapters }) => chapters), ...book.pages];
-  const linked = new Set(pages.flatMap(listLinkTargets));
   const blocks = pages.flatMap((page) =>
     [...listPageSources(page, book.pages)].map(([id, source]): readonly [string, BlockSource] => {
       const key = `${page.id}#${id}`;
-      return [key, linked.has(key) ? { ...source, isLinked: true } : source];
+      return [key, book.outline.linkTargets.has(key) ? { ...source, isLinked: true } : source];
     }),
   );
   const paths = new Map(

@@ -22,6 +22,7 @@ import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix } from "./embedded-html.ts";
 import { removeHiddenMarkup, removeHiddenText, reportHiddenText } from "./hidden-text.ts";
+import { hashControls, listNamedBlocks } from "./page-controls.ts";
 import { resolveDirectives, toChapterId } from "./page-directives.ts";
 import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
@@ -42,7 +43,12 @@ export interface PageLinks {
   readonly facts: PageFacts;
   /** A hash of the file. */
   readonly hash: string;
+  /** A hash of the parts of the file that affect other files. */
+  readonly controls: string;
+  readonly hasDiagrams: boolean;
   readonly links: readonly Link[];
+  /** The paragraphs that its links name, by ID. */
+  readonly namedBlocks: readonly string[];
   /** The link targets that aren't blocks: the title, nested headings, and HTML anchors. IDs by name. */
   readonly anchors: ReadonlyMap<string, string>;
 }
@@ -51,7 +57,7 @@ export interface AnswerDraft extends Pick<ChapterDraft["frontMatter"], "title" |
   readonly body: readonly RootContent[];
 }
 
-export interface LinkSource extends Omit<PageLinks, "facts" | "hash"> {
+export interface LinkSource extends Omit<PageLinks, "facts" | "hash" | "controls" | "hasDiagrams"> {
   /** The chapter that an answer was written for, which differs from `id` if it was merged into another's. */
   readonly home?: string;
 }
@@ -68,6 +74,8 @@ export class PageReader {
   readonly answers: LinkSource[] = [];
   /** The tests of the files that have `testedBy`, by their paths for messages. */
   readonly tests = new Map<string, RunbookTest>();
+  /** The paths, for messages, of the edition's files that pages include. */
+  readonly included = new Set<string>();
   hasDiagrams = false;
   owners: DirectoryOwners = new Map();
   /** The `company` and `owner` of this edition and its bases. */
@@ -81,7 +89,7 @@ export class PageReader {
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
-    const { tree, context, frontMatter, facts, original, visible } = this.#parse(
+    const { tree, context, frontMatter, facts, original, visible, hasDiagrams } = this.#parse(
       dir,
       file,
       toChapterId(file),
@@ -98,7 +106,9 @@ export class PageReader {
       node.data?.file === undefined ? removeCopiedEvidence(node, copy) : node,
     );
     const links = collectTargets(tree, anchors);
-    this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
+    const hashes = { hash: hashContent("page", original), controls: hashControls(original) };
+    const namedBlocks = listNamedBlocks(links);
+    this.pages.set(id, { id, source, dir, facts, ...hashes, hasDiagrams, links, namedBlocks, anchors });
     const title = frontMatter.title || heading || name;
     const summary = frontMatter.summary || findSummary(tree) || title;
     const incidentAlert = containsFault(tree)
@@ -138,14 +148,9 @@ export class PageReader {
     };
     tree.children = tree.children.flatMap((node) => removeCopiedEvidence(node, copy));
     const anchors = new Map<string, string>();
-    this.answers.push({
-      id: chapter.id,
-      home,
-      source: context.source,
-      dir,
-      links: collectTargets(tree, anchors),
-      anchors,
-    });
+    const links = collectTargets(tree, anchors);
+    const namedBlocks = listNamedBlocks(links);
+    this.answers.push({ id: chapter.id, home, source: context.source, dir, links, namedBlocks, anchors });
     return { title, body: tree.children, errors: frontMatter.errors, questions: frontMatter.questions };
   }
 
@@ -159,15 +164,17 @@ export class PageReader {
     const tree = source.reuse(["body", body], () => parseBody(text, lines, source));
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
+    let hasDiagrams = false;
     rewriteNodes(tree, (node, parent) => {
       adaptNode(node);
       if (node.type === "image") readImageTheme(node, parent);
       if (node.type === "text") checkText(node, parent, source);
-      if (node.data?.isDiagram === true) this.hasDiagrams = true;
+      if (node.data?.isDiagram === true) hasDiagrams = true;
       if (node.type === "code") return [...readCodeTitle(node), node];
       return [node.type === "image" ? this.#readImage(node, context, parent.type === "link") : node];
     });
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
+    this.hasDiagrams ||= hasDiagrams;
     markFullSizeImages(tree);
     const test = readRunbookTest(dir, file, original, this.#bookDir);
     if (test !== undefined) {
@@ -175,7 +182,7 @@ export class PageReader {
       rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));
     }
     this.warnings.push(...(test?.problems ?? []));
-    return { tree, context, frontMatter, facts, original, visible: visible.text };
+    return { tree, context, frontMatter, facts, original, visible: visible.text, hasDiagrams };
   }
 
   #readImage(image: Image, { source, dir }: DirectiveContext, isInLink: boolean): RootContent {

@@ -7,6 +7,9 @@ import { readMarkdown } from "../parse/markdown.ts";
 /** This doesn't parse the whole page, because a draft or a broken incident has to keep its files private too. */
 const faultFence = /(?:```|~~~).*\bfault\b.*/giu;
 
+/** Whether a page may be an incident, or may keep a directory private. */
+export const mayHaveFault = (text: string): boolean => text.search(faultFence) >= 0;
+
 /** Also matches the near misses that a rehearsal rejects, such as `file = 'queue'`. */
 const looseOption = /\bfiles?\s*=\s*(?:["'“‘]([^"'”’]*)|([^\s`]+))/giu;
 

@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import type { Chapter } from "../chapter.ts";
 import { ContentError, throwTogether } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import type { EditionOutline } from "../editions/edition-outline.ts";
 import { getCurrentRing, getLatestReview } from "../lifecycle/ledger-status.ts";
 import type { Ledger } from "../lifecycle/ledger.ts";
 import type { Vocabulary } from "../parse/inline.ts";
@@ -141,7 +142,7 @@ interface Context {
 export function readOrdinaryPages(
   layers: readonly PageLayer[],
   context: Context,
-): Required<OrdinaryPages> & { readonly ledger: Ledger } {
+): Required<OrdinaryPages> & Pick<EditionOutline, "labels"> & { readonly ledger: Ledger } {
   const { reader, vocabulary, chapters } = context;
   const files = listFiles(layers, reader);
   const pageFiles = [...files.keys()].filter((file) => !isSummary(file)).toSorted();
@@ -199,5 +200,5 @@ export function readOrdinaryPages(
     ring: getCurrentRing(ledger, page.id),
     ...getLatestReview(ledger, page.id),
   }));
-  return { pages: reviewed, contents: tree.map(toEntry), records: identities.listRecords(), ledger };
+  return { pages: reviewed, contents: tree.map(toEntry), records: identities.listRecords(), labels, ledger };
 }

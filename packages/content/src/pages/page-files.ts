@@ -65,6 +65,8 @@ export class PageFiles {
   /** Local paths, by path on the site. */
   readonly published = new Map<string, string>();
   readonly #urls = new Map<string, string>();
+  /** Paths on the site, by the path for messages of the page that uses them. */
+  readonly #uses = new Map<string, Set<string>>();
   readonly #notices: string[];
 
   /** @param notices The edition's list, which this adds to. */
@@ -108,7 +110,16 @@ export class PageFiles {
       return { problem: "leads to a Markdown file that isn't a page", hint: "Make it a page, or remove the link." };
     const path = join(dir.path, file);
     if (isLfsPointer(path)) this.#reportPointer(dir.resolvePath(file), isImage ? "image" : "attachment");
-    return { path, url: isInline ? readAsDataUrl(path) : this.#copy(path) };
+    if (isInline) return { path, url: readAsDataUrl(path) };
+    const copy = this.#copy(path);
+    const page = dir.resolvePath(from);
+    this.#uses.set(page, (this.#uses.get(page) ?? new Set<string>()).add(copy));
+    return { path, url: copy };
+  }
+
+  /** Lists the files that were published for a page, given its path for messages. */
+  listUsedBy(page: string): Iterable<string> {
+    return this.#uses.get(page) ?? [];
   }
 
   /** It's only a notice, because a CI job that checks the text has no need to download the files. */

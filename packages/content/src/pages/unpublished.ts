@@ -26,13 +26,14 @@ interface Privacy {
 
 export const isMarkdownFile = (file: string): boolean => /\.(?:mdx?|markdown)$/i.test(file);
 
-function readPageSettings(dir: EditionDir, file: string): readonly Setting[] {
-  if (!dir.has(file)) return [];
-  const text = dir.read(file);
+export function readTextSettings(text: string): readonly Setting[] {
   // A license comment often comes before the front matter.
   const mayStartWithComment = readRawFrontMatter(text) === undefined && /^\s*(?:<!--|%%|[{[])/.test(text);
   return readFileSettings(mayStartWithComment ? removeHiddenMarkup(text).text : text);
 }
+
+const readPageSettings = (dir: EditionDir, file: string): readonly Setting[] =>
+  dir.has(file) ? readTextSettings(dir.read(file)) : [];
 
 const listAncestors = (file: string): readonly string[] =>
   file.includes("/") ? [posix.dirname(file), ...listAncestors(posix.dirname(file))] : [];
