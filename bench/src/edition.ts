@@ -1,13 +1,11 @@
 // Measures what an edition's authors wait for in the installed package, against an earlier release and MkDocs Material.
 // It needs Linux and GNU time.
-import { requireGit } from "@fieldbook/processes/git";
 import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { repoPath } from "../../tools/shared/paths.mjs";
@@ -18,14 +16,11 @@ const { values, positionals } = parseArgs({
   options: {
     from: { type: "string", default: repoPath("docs") },
     mkdocs: { type: "string", default: "mkdocs" },
-    word: { type: "boolean", default: false },
   },
 });
 const corpus = fs.globSync("**/*.md", { cwd: values.from }).toSorted().slice(0, 200);
 if (positionals.length !== 2 || corpus.length === 0) {
-  process.stderr.write(
-    "Usage: node bench/src/edition.ts TARBALL OLD_TARBALL [--from MARKDOWN_DIR] [--mkdocs PATH] [--word]\n",
-  );
+  process.stderr.write("Usage: node bench/src/edition.ts TARBALL OLD_TARBALL [--from MARKDOWN_DIR] [--mkdocs PATH]\n");
   process.exit(2);
 }
 const root = fs.mkdtempSync(join(tmpdir(), "fieldbook-edition-bench-"));
@@ -127,43 +122,6 @@ async function serve(project: string): Promise<{ seconds: number }> {
   }
 }
 
-/** Serves a Git repository with all of `--from` as its pages. `publishWord` commits an edit and waits until it's live. */
-async function startPublishing(project: string) {
-  const pages = join(project, "ours/pages");
-  fs.cpSync(values.from, pages, { recursive: true });
-  const git = (...args: string[]) =>
-    requireGit(dirname(pages), ["-c", "user.name=Bench", "-c", "user.email=bench@example.org", ...args]);
-  for (const args of [["init"], ["add", "."], ["commit", "-m", "Import"]]) git(...args);
-  const ownPort = String(await freePort());
-  const env = { ...getEnvironment(project), PORT: ownPort, FIELDBOOK_URL: `http://127.0.0.1:${ownPort}` };
-  const server = spawn(process.execPath, [cli, "serve", "ours"], { cwd: project, env, stdio: ["ignore", "pipe", log] });
-  process.once("exit", () => server.kill());
-  const lines = createInterface(server.stdout!)[Symbol.asyncIterator]();
-  /** Returns the CPU seconds so far, once the server has printed a line and finished its background work. */
-  const waitFor = async (start: string): Promise<number> => {
-    for (let line = ""; !line.startsWith(start);) {
-      const next = await lines.next();
-      if (next.done === true) throw new Error(`The server exited before it printed "${start}".`);
-      line = next.value;
-    }
-    let [before, seconds] = [-1, readCpuSeconds(String(server.pid))];
-    while (seconds - before > 0.02) {
-      await sleep(2_000);
-      [before, seconds] = [seconds, readCpuSeconds(String(server.pid))];
-    }
-    return seconds;
-  };
-  let total = await waitFor("Fieldbook is open");
-  const publishWord = async (): Promise<{ seconds: number }> => {
-    const [file, before] = [join(pages, corpus[0]!), total];
-    fs.writeFileSync(file, fs.readFileSync(file, "utf8").replace(" the ", " one "));
-    git("commit", "-am", "Change a word");
-    total = await waitFor("Published");
-    return { seconds: total - before };
-  };
-  return { publishWord, stop: () => (server.kill(), once(server, "exit")) };
-}
-
 function report(label: string, result: number, baseline: number, target?: number): void {
   const ratio = result / baseline;
   const numbers = `${result.toFixed(1)} against ${baseline.toFixed(1)}, ratio ${ratio.toFixed(2)}`;
@@ -192,17 +150,6 @@ async function compare<Usage extends { seconds: number }>(
 
 const measureSize = (project: string): number =>
   Number.parseInt(execFileSync("du", ["-sb", join(project, "node_modules")], { encoding: "utf8" }), 10) / 2 ** 20;
-
-if (values.word) {
-  const servers = new Map([
-    [current, await startPublishing(current)],
-    [old, await startPublishing(old)],
-  ]);
-  await compare("serve, publishing a one-word edit", 1 / 3, (project) => servers.get(project)!.publishWord(), 3);
-  for (const server of servers.values()) await server.stop();
-  fs.rmSync(root, { recursive: true });
-  process.exit();
-}
 
 report("Installed size (MiB)", measureSize(current), measureSize(old), 1);
 const one = await compare("First build, one page", 0.2, (project) => buildFirst(project, 1));

@@ -33,22 +33,28 @@ function build(siteDir: string, writeSources: (dir: string) => void, [command, .
   return siteDir;
 }
 
-/** @param cli A clone's `packages/cli/bin/fieldbook.mjs`, or a package's `lib/fieldbook.js`. */
-export function buildFieldbook(siteDir: string, cli: string, corpus: Corpus): string {
-  const writeSources = (dir: string): void => {
-    writePages(join(dir, "ours", "pages"), corpus);
-    writeFileSync(join(dir, "ours", "edition.yaml"), "title: Ours\ncompany: Acme\nowner: Us\nbase: fieldbook\n");
-  };
-  return build(siteDir, writeSources, [process.execPath, cli, "edition", "build", "ours", "-o", "site"]);
+/** Writes an edition in `ours`, and returns its pages' directory. */
+export function writeEdition(dir: string, corpus: Corpus): string {
+  const pagesDir = join(dir, "ours", "pages");
+  writePages(pagesDir, corpus);
+  writeFileSync(join(dir, "ours", "edition.yaml"), "title: Ours\ncompany: Acme\nowner: Us\nbase: fieldbook\n");
+  return pagesDir;
 }
 
-export function buildZensical(siteDir: string, zensical: string, corpus: Corpus): string {
-  const writeSources = (dir: string): void => {
-    writePages(join(dir, "docs"), corpus);
-    writeFileSync(join(dir, "docs", "index.md"), "# Ours\n");
-    // Without pruning, each page has the whole menu, and building thousands of them takes several gigabytes.
-    const config = '[project]\nsite_name = "Ours"\n[project.theme]\nfont = false\nfeatures = ["navigation.prune"]\n';
-    writeFileSync(join(dir, "zensical.toml"), config);
-  };
-  return build(siteDir, writeSources, [zensical, "build"]);
+/** Returns its pages' directory. */
+export function writeZensicalProject(dir: string, corpus: Corpus): string {
+  const pagesDir = join(dir, "docs");
+  writePages(pagesDir, corpus);
+  writeFileSync(join(pagesDir, "index.md"), "# Ours\n");
+  // Without pruning, each page has the whole menu, and building thousands of them takes several gigabytes.
+  const config = '[project]\nsite_name = "Ours"\n[project.theme]\nfont = false\nfeatures = ["navigation.prune"]\n';
+  writeFileSync(join(dir, "zensical.toml"), config);
+  return pagesDir;
 }
+
+/** @param cli A clone's `packages/cli/bin/fieldbook.mjs`, or a package's `lib/fieldbook.js`. */
+export const buildFieldbook = (siteDir: string, cli: string, corpus: Corpus): string =>
+  build(siteDir, (dir) => writeEdition(dir, corpus), [process.execPath, cli, "edition", "build", "ours", "-o", "site"]);
+
+export const buildZensical = (siteDir: string, zensical: string, corpus: Corpus): string =>
+  build(siteDir, (dir) => writeZensicalProject(dir, corpus), [zensical, "build"]);
