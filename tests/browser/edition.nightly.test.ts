@@ -255,7 +255,7 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
     expect(await (await fetch(site!.url + runbookUrl)).text()).toContain("samarkand");
     expect(build()).toMatchObject({ status: 0 });
     const searchFiles = readdirSync(join(buildDir, "search-index")).map((name) => `search-index/${name}`);
-    for (const files of [[`${runbookUrl}index.html`], searchFiles, ["published/text.json"]]) {
+    for (const files of [[`${runbookUrl}index.html`], searchFiles, [`published${runbookUrl.slice(0, -1)}.json`]]) {
       const text = files.map((file) => read(file)).join("");
       expect([text.includes("timbuktu"), text.includes("samarkand")]).toEqual([true, false]);
     }

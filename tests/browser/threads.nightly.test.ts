@@ -264,13 +264,14 @@ describe.skipIf(whyNoChromium !== undefined)(
 
     it("follows its sentences when the chapter is rewritten", async () => {
       await server.stop("SIGTERM");
-      const path = join(server.dir, "published", "text.json");
-      const text = readFileSync(path, "utf8");
-      const edited = text
-        .replace(sentence, sentence.replace("could", "must"))
-        .replace(/"revision":"[0-9a-f]{12}"/, '"revision":"0123456789ab"');
-      expect(edited).not.toBe(text);
-      writeFileSync(path, edited);
+      const rewrite = (file: string, before: string | RegExp, after: string): void => {
+        const path = join(server.dir, "published", file);
+        const text = readFileSync(path, "utf8");
+        expect(text).toMatch(before);
+        writeFileSync(path, text.replace(before, after));
+      };
+      rewrite("chapters.json", sentence, sentence.replace("could", "must"));
+      rewrite("text.json", /"revision":"[0-9a-f]{12}"/, '"revision":"0123456789ab"');
       await server.start();
       await ada.goto(server.url + chapter);
       const card = ada.locator(".threads-footer .thread-card", { hasText: "Does the backlog count too?" });

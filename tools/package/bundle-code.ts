@@ -15,6 +15,7 @@ const programs = new Map([
   ["packages/cli/src/main.ts", "fieldbook"],
   ["packages/site/src/build/builder/main.ts", "builder"],
   ["packages/site/src/build/builder/on-request.ts", "on-request"],
+  ["packages/site/src/build/builder/edit-worker.ts", "edit-worker"],
   ...findFiles(/^packages\/(?!site\/).*(?:-worker|\/typescript-hooks)\.ts$/).map(
     (file) => [file, basename(file, ".ts")] as const,
   ),

@@ -138,11 +138,17 @@ export async function removeStaging({ root }: Staging): Promise<void> {
  *
  * @param inputs The files and directories that the command reads.
  */
-export function swapIntoPlace({ next, previous }: Staging, dir: string, inputs: readonly string[]): void {
-  const target = locateTarget(dir);
+export function swapIntoPlace(staging: Staging, dir: string, inputs: readonly string[]): void {
   assertReplaceable(dir, inputs);
+  swapCopies(staging, dir);
+}
+
+/** Like `swapIntoPlace`, for a staged site that started as a copy of the directory, so that nothing in it can be lost. */
+export function swapCopies({ next, previous }: Staging, dir: string): void {
+  const target = locateTarget(dir);
   if (fs.existsSync(target)) {
     for (const name of fs.readdirSync(target).filter((entry) => placeholderNames.has(entry))) {
+      fs.rmSync(join(next, name), { recursive: true, force: true });
       fs.cpSync(join(target, name), join(next, name), { recursive: true });
     }
     copyPermissions(target, next);

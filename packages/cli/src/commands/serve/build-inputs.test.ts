@@ -4,12 +4,14 @@ import { renameSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
-import { hashBuildInputs, hashEditionInputs } from "./build-inputs.ts";
+import { hashEditionInputs, readBuildInputs, snapshotEdition } from "./build-inputs.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const edition = join(dir, "ours");
 const git = (...args: string[]) =>
   execFileSync("git", ["-C", edition, "-c", "user.name=Test", "-c", "user.email=test@example.org", ...args]);
+const hashEdition = (path: string): string => hashEditionInputs(snapshotEdition(path)!);
+const hashBuildInputs = (path?: string, clone?: string) => readBuildInputs(path, clone)?.hash;
 const writeBackdatedPage = (text: string): void => utimesSync(writeTempFile("ours/pages/a.md", text), 1, 1);
 
 it("changes with each input of a build, and not with other files", () => {
@@ -32,15 +34,15 @@ it("changes with each input of a build, and not with other files", () => {
     "a remote": () => git("remote", "add", "origin", "https://git.example.org/ours"),
     "a deleted page": () => rmSync(join(edition, "pages/a.md")),
   };
-  let previous = hashEditionInputs(edition);
+  let previous = hashEdition(edition);
   for (const [name, change] of Object.entries(changes)) {
     change();
-    const current = hashEditionInputs(edition);
+    const current = hashEdition(edition);
     expect(current, name).not.toBe(previous);
     previous = current;
   }
   for (const file of ["ours/node_modules/a.js", "ours/.git/FETCH_HEAD", "theirs/pages/a.md"]) writeTempFile(file, "");
-  expect(hashEditionInputs(edition)).toBe(previous);
+  expect(hashEdition(edition)).toBe(previous);
 });
 
 it.each([
@@ -51,15 +53,15 @@ it.each([
   Buffer.from("\uFEFFbase: parent\r\n", "utf16le"),
 ])("includes the base in config %#", (config) => {
   writeTempFile("team/edition.yaml", config);
-  const previous = hashEditionInputs(join(dir, "team"));
+  const previous = hashEdition(join(dir, "team"));
   writeTempFile("parent/pages/a.md", config);
-  expect(hashEditionInputs(join(dir, "team"))).not.toBe(previous);
+  expect(hashEdition(join(dir, "team"))).not.toBe(previous);
 });
 
 it("includes the edition, the handbook's files, and the handbook's Git history", () => {
   writeTempFile("ours/edition.yaml", "base: fieldbook\n");
   const inputs = hashBuildInputs(edition);
-  expect(inputs).toContain(hashEditionInputs(edition));
+  expect(inputs).toContain(hashEdition(edition));
   expect(inputs).toContain(hashHandbook());
   // This gives the handbook a history that the test can change.
   git("init", "--quiet");

@@ -1,10 +1,11 @@
 /** Records what a site was built from, so that a restart can skip the build. */
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** It's inside the site, so one rename publishes both. Its first line is a hash, and the rest is the build's warnings. */
-const recordFile = ".build-record";
+export const recordFile = ".build-record";
 
 /** Includes the size of each of the site's files, so that a restart repairs any that a power failure truncated. */
 function hashBuild(siteDir: string, inputsHash: string): string {
@@ -29,6 +30,12 @@ function readRecord(siteDir: string): { readonly hash: string; readonly warnings
 }
 
 export const readBuildWarnings = (siteDir: string): string => readRecord(siteDir)?.warnings ?? "";
+
+/** Adds an edit's warnings. The hash is cleared, so a restart builds the site, and stores an outline that has the edit. */
+export function recordEdit(siteDir: string, warnings: string): void {
+  const lines = new Set((readBuildWarnings(siteDir) + warnings).split(/(?<=\n)/));
+  writeFileAtomically(join(siteDir, recordFile), `\n${[...lines].join("")}`, { isDurable: false });
+}
 
 /** Returns the site's build, if it had these inputs and its files are complete. */
 export function findBuild(siteDir: string, inputsHash: string): { readonly warnings: string } | undefined {

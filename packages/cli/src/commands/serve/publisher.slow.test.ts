@@ -78,7 +78,8 @@ async function serveOnce(fake: FakeEdition = {}) {
       terminal,
       signal,
       build,
-      hashInputs: () => fake.inputsHash,
+      readInputs: () => (fake.inputsHash === undefined ? undefined : { hash: fake.inputsHash, snapshot: [] }),
+      openStager: () => undefined,
       listen,
       watcher: { waitForChange },
     });

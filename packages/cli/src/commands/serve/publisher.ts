@@ -1,16 +1,20 @@
 import type { ReloadableServer } from "@fieldbook/server/run";
 import { setTimeout as wait } from "node:timers/promises";
 import type { Environment } from "../../command-line.ts";
-import { createStaging, recoverFromCrash, removeStaging, swapIntoPlace } from "../../replace-dir.ts";
+import { createStaging, recoverFromCrash, removeStaging, swapCopies, swapIntoPlace } from "../../replace-dir.ts";
 import type { Staging } from "../../replace-dir.ts";
 import type { Terminal } from "../../terminal.ts";
 import { MissingInstallError } from "../edition/build-pages.ts";
+import type { BuildInputs } from "./build-inputs.ts";
 import { findBuild, recordBuild } from "./build-record.ts";
+import type { EditStager } from "./edit-stager.ts";
 import type { EditionWatcher } from "./edition-watcher.ts";
 import { assessLastSite, stampSite } from "./last-site.ts";
 import { locateState } from "./server-state.ts";
 
 type Server = Pick<ReloadableServer, "reload" | "reportBuild" | "stop"> & { readonly url: string };
+
+type Stager = Pick<EditStager, "stage" | "recycle" | "close">;
 
 export interface PublisherOptions {
   readonly edition: string | undefined;
@@ -20,8 +24,10 @@ export interface PublisherOptions {
   readonly signal: AbortSignal;
   /** Builds the site in a directory, and returns the warnings. */
   readonly build: (dir: string) => Promise<string>;
-  /** Returns a hash of the build's inputs, or `undefined` if they can't be read. */
-  readonly hashInputs: () => string | undefined;
+  /** Returns the build's inputs, or `undefined` if they can't be read. */
+  readonly readInputs: () => BuildInputs | undefined;
+  /** Prepares for edits to the site that's in place, which was built from these inputs. */
+  readonly openStager: (inputs: BuildInputs) => Stager | undefined;
   readonly listen: () => Promise<Server>;
 }
 
@@ -33,7 +39,7 @@ const firstRetryMs = 30_000;
 const maxRetryMs = 15 * 60_000;
 const fallbackNotice = "Serving the previous build instead.\n";
 
-/** Serves an edition's last good site, and replaces it after each successful build. */
+/** Serves an edition's last good site, and replaces it after each successful build or edit. */
 export class Publisher {
   readonly #options: PublisherOptions;
   readonly #siteDir: string;
@@ -42,6 +48,8 @@ export class Publisher {
   #failure: Error | undefined;
   /** Set while the server hasn't switched to the latest build. It's still serving `staging.previous`. */
   #pendingReload: { readonly staging: Staging; error?: string } | undefined;
+  /** Set while the site in place can take edits. */
+  #stager: Stager | undefined;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
@@ -68,6 +76,7 @@ export class Publisher {
       } else {
         terminal.out(`Nothing has changed since the last build of ${this.#name}.\n`);
         terminal.err(currentBuild.warnings);
+        this.#openStager(currentBuild.inputs);
       }
       server ??= await listen();
       if (this.#failure !== undefined) terminal.err(fallbackNotice);
@@ -76,14 +85,15 @@ export class Publisher {
       terminal.out(`Fieldbook is open at ${server.url}\n`);
       await this.#watch(server);
     } finally {
-      await server?.stop();
+      await Promise.all([server?.stop(), this.#closeStager()]);
     }
   }
 
   /** Returns the last build, if another would give the same site. */
-  #findCurrentBuild(): ReturnType<typeof findBuild> {
-    const inputsHash = this.#options.hashInputs();
-    return inputsHash === undefined ? undefined : findBuild(this.#siteDir, inputsHash);
+  #findCurrentBuild(): { readonly warnings: string; readonly inputs: BuildInputs } | undefined {
+    const inputs = this.#options.readInputs();
+    const build = inputs && findBuild(this.#siteDir, inputs.hash);
+    return build && inputs && { ...build, inputs };
   }
 
   /** A power failure can damage the last site, which must not prevent the build that repairs it. */
@@ -108,7 +118,7 @@ export class Publisher {
       const nextBuild = watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs);
       await this.#retryReload(server, nextBuild);
       if (!(await nextBuild)) return;
-      await this.#build(server, true);
+      if (!(await this.#publishEdits())) await this.#build(server, true);
       const isStillAwaitingInstall = needsInstall && this.#failure instanceof MissingInstallError;
       if (this.#failure !== undefined && !isStillAwaitingInstall) terminal.err(fallbackNotice);
       await this.#reloadAndAnnounce(server);
@@ -150,25 +160,71 @@ export class Publisher {
       return false;
     }
     this.#pendingReload = undefined;
-    await this.#cleanUp(pending.staging);
+    if (!(await this.#withStager((stager) => stager.recycle(pending.staging)))) await this.#cleanUp(pending.staging);
     return true;
+  }
+
+  /** Moves a site with the edited pages into place, if no other page has to change. Returns whether it did. */
+  async #publishEdits(): Promise<boolean> {
+    if (this.#pendingReload !== undefined) return false;
+    return this.#withStager(async (stager) => {
+      const staged = await stager.stage();
+      if (staged === undefined) return false;
+      this.#options.terminal.err(staged.warnings);
+      swapCopies(staged.staging, this.#siteDir);
+      this.#pendingReload = { staging: staged.staging };
+      return true;
+    });
+  }
+
+  /** Returns false if there's no stager, or if it fails. A full build does the same job, so that's never an error. */
+  async #withStager(action: (stager: Stager) => boolean | Promise<boolean>): Promise<boolean> {
+    try {
+      return this.#stager !== undefined && (await action(this.#stager));
+    } catch (error) {
+      this.#reportStagerFailure(error);
+      await this.#closeStager();
+      return false;
+    }
+  }
+
+  #reportStagerFailure(error: unknown): void {
+    if (this.#options.signal.aborted) return;
+    this.#options.terminal.err(`Can't publish single pages until the next full build: ${toError(error).message}\n`);
+  }
+
+  #openStager(inputs: BuildInputs): void {
+    try {
+      this.#stager = this.#options.openStager(inputs);
+    } catch (error) {
+      // A server has to start on a full disk.
+      this.#reportStagerFailure(error);
+    }
+  }
+
+  async #closeStager(): Promise<void> {
+    const stager = this.#stager;
+    this.#stager = undefined;
+    await stager?.close().catch((error: unknown) => this.#reportStagerFailure(error));
   }
 
   /** Builds the site, and moves it into place. */
   async #build(server: Server | undefined, hasFallback: boolean): Promise<void> {
-    const { edition, terminal, signal, build, hashInputs } = this.#options;
+    const { edition, terminal, signal, build, readInputs } = this.#options;
     const isAwaitingInstall = this.#failure instanceof MissingInstallError;
     if (!isAwaitingInstall) terminal.out(`Building ${this.#name}...\n`);
+    await this.#closeStager();
     let staging: Staging | undefined;
     try {
       staging = createStaging(this.#siteDir);
       // This comes first, so that an edit during the build isn't recorded as built.
-      const inputsHash = hashInputs();
+      const inputs = readInputs();
       const warnings = await build(staging.next);
       terminal.err(warnings);
       stampSite(staging.next, edition);
-      if (inputsHash !== undefined) recordBuild(staging.next, inputsHash, warnings);
+      if (inputs !== undefined) recordBuild(staging.next, inputs.hash, warnings);
       swapIntoPlace(staging, this.#siteDir, edition === undefined ? [] : [edition]);
+      if (inputs !== undefined) this.#openStager(inputs);
     } catch (error) {
       if (staging !== undefined) await this.#cleanUp(staging);
       if (signal.aborted || !hasFallback) throw error;

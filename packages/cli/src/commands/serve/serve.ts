@@ -20,7 +20,8 @@ import { UserError } from "../../terminal.ts";
 import { withUserErrors } from "../data/data-store.ts";
 import { runBuilder } from "../edition/build-pages.ts";
 import { createCopyBuilder } from "./build-copy.ts";
-import { hashBuildInputs } from "./build-inputs.ts";
+import { readBuildInputs } from "./build-inputs.ts";
+import { EditStager } from "./edit-stager.ts";
 import { EditionWatcher } from "./edition-watcher.ts";
 import { untilAborted, withStopSignal } from "./lifetime.ts";
 import { Publisher } from "./publisher.ts";
@@ -145,7 +146,8 @@ async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal
     await untilAborted(signal);
     return started.stop();
   }
-  const build = (dir: string) => runBuilder(edition, dir, resolve(address.folder), { signal, detached: true });
+  const build = (dir: string) =>
+    runBuilder(edition, dir, resolve(address.folder), { signal, detached: true, outline: true });
   return new Publisher({
     edition,
     environment,
@@ -153,7 +155,9 @@ async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal
     watcher,
     signal,
     build,
-    hashInputs: () => hashBuildInputs(edition),
+    readInputs: () => readBuildInputs(edition),
+    openStager: ({ snapshot }) =>
+      edition === undefined ? undefined : new EditStager(edition, resolve(address.folder), snapshot),
     listen: () => listen(plan, terminal),
   }).run();
 }

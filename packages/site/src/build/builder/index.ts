@@ -1,6 +1,12 @@
 /** Builds the site from another process, without loading the book. These names can change in any release. */
 export { hasLinkPreviews } from "../data/link-previews.ts";
 export { BuilderProcess } from "./builder-process.ts";
+export { takeSnapshot } from "./edition-snapshot.ts";
+export type { Snapshot } from "./edition-snapshot.ts";
+export { EditorProcess } from "./editor-process.ts";
+export { findEdits } from "./find-edits.ts";
+export { linkUpdate } from "./link-site.ts";
+export type { SiteUpdate } from "./protocol.ts";
 export { hashHandbook } from "./handbook-hash.ts";
 export { startPreview } from "./start-preview.ts";
-export { isOwnOutput, watchSources } from "./watch-sources.ts";
+export { watchSources } from "./watch-sources.ts";

@@ -1,6 +1,7 @@
 // Builds the whole site into the directory that's given as the argument. `--reuse DIR` names the site that it replaces.
 // With `--full`, it computes every result itself. With `--strict`, a warning about an edition's page is an error.
 // `--only FILE` reads and checks the whole edition, but only runs the job that writes that file.
+// `--outline` also stores what it takes to publish an edit without another build.
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
 import { formatWarning } from "@fieldbook/content";
@@ -15,6 +16,7 @@ import { openResults, readPublishedIds } from "./previous-build.ts";
 import { SiteBuild } from "./site-build.ts";
 import { prepareContent, readBookForBuild } from "./site-content.ts";
 import { listJobs } from "./site-jobs.ts";
+import { saveOutline } from "./site-outline.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -23,6 +25,7 @@ const { values, positionals } = parseArgs({
     full: { type: "boolean" },
     strict: { type: "boolean" },
     only: { type: "string" },
+    outline: { type: "boolean" },
   },
 });
 const [output] = positionals;
@@ -42,10 +45,12 @@ try {
     throw new UserError("With --strict, a warning fails the build.");
   const notice = explainMissingPreviews();
   if (notice !== undefined) process.stderr.write(`${notice}\n`);
-  const site = new SiteBuild(dir, listJobs({ dir, content: prepareContent(book), scripts }));
+  const content = prepareContent(book);
+  const site = new SiteBuild(dir, listJobs({ dir, content, scripts }));
   if (values.only === undefined) {
     await site.buildAll();
     results?.save();
+    if (values.outline === true) saveOutline(dir, content);
   } else {
     await site.buildFile(values.only);
   }

@@ -8,10 +8,14 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { ScriptBundle } from "../bundles/bundle-scripts.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { takeSnapshot } from "./edition-snapshot.ts";
+import type { Snapshot } from "./edition-snapshot.ts";
+import { findEdits } from "./find-edits.ts";
 import { ModuleReloader } from "./module-reloader.ts";
 import type { BuilderMessage, BuilderRequest, FileResult } from "./protocol.ts";
 import type { SiteBuild } from "./site-build.ts";
 import type { SiteContent } from "./site-content.ts";
+import type { SiteEditor } from "./site-editor.ts";
 
 // A preview has a reload script. It builds nothing that isn't requested.
 const [, , dir = "", reloadScript] = process.argv;
@@ -31,6 +35,10 @@ let scripts: ScriptBundle | undefined;
 let book: SiteBook | undefined;
 let content: SiteContent | undefined;
 let build: Promise<SiteBuild> | undefined;
+/** A previewed edition, as it was before `book` was read or last edited. */
+let snapshot: Snapshot | undefined;
+/** It belongs to the current build. */
+let editor: SiteEditor | undefined;
 let edits = Promise.resolve();
 let trees: ReadonlyMap<string, string> | undefined;
 let hasCodeError = false;
@@ -39,12 +47,14 @@ const send = (message: BuilderMessage): void => void process.send!(message);
 
 /** The imports are dynamic so that a syntax error is shown in the page, and the scripts are bundled while the book loads. */
 async function openBuild(): Promise<SiteBuild> {
-  hasCodeError = false;
+  [hasCodeError, editor] = [false, undefined];
   const { bundlePageScripts } = await import("../bundles/bundle-scripts.ts");
   const loadContent = async (): Promise<SiteContent> => {
     const { prepareContent, readBookForBuild } = await import("./site-content.ts");
     if (book === undefined) {
       trees ??= (await import("./stored-trees.ts")).cacheTrees(parser?.find);
+      const edition = reloadScript === undefined ? undefined : process.env["FIELDBOOK_EDITION"];
+      snapshot = edition ? takeSnapshot((await import("@fieldbook/content")).listChainDirs(edition)) : undefined;
       book = await readBookForBuild();
       parser?.stop();
       const { formatWarning } = await import("@fieldbook/content");
@@ -90,13 +100,42 @@ async function buildEverything(): Promise<void> {
   });
 }
 
+/** Updates the files that have been built, if only ordinary pages were edited. Returns whether that was enough. */
+async function applyEdits(): Promise<boolean> {
+  if (snapshot === undefined || build === undefined || content === undefined || scripts === undefined) return false;
+  const current = takeSnapshot(snapshot.map((edition) => edition.dir));
+  const found = current && findEdits(snapshot, current);
+  if (found === undefined) return false;
+  const [site, { SiteEditor }, { prepareContent }, { listJobs }] = await Promise.all([
+    build,
+    import("./site-editor.ts"),
+    import("./site-content.ts"),
+    import("./site-jobs.ts"),
+  ]);
+  const assets = { scripts, reloadScript };
+  editor ??= new SiteEditor(content, assets);
+  const update = await editor.apply(dir, found);
+  if (update === undefined) return false;
+  for (const warning of update.warnings) process.stderr.write(`${warning}\n`);
+  const edited = prepareContent(editor.book, content);
+  [snapshot, book, content] = [current, edited.book, edited];
+  site.followEdit(() => listJobs({ dir, content: edited, ...assets }), update);
+  return true;
+}
+
+async function followEdit(file: string): Promise<void> {
+  // An edition's scripts and stylesheets aren't the site's code, but they can be part of a runbook's test.
+  if (book?.edition?.edition.chain.some((editionDir) => file.startsWith(join(editionDir, "pages", "/"))) !== true)
+    return invalidate(file);
+  const isApplied = await applyEdits().catch((error: unknown) => {
+    process.stderr.write(`Reading every page again, because the edit couldn't be applied: ${String(error)}\n`);
+    return false;
+  });
+  if (!isApplied) [build, content, book] = [undefined, undefined, undefined];
+}
+
 /** Discards as little as possible, because loading the book takes much longer than rendering a page. */
 function invalidate(file: string): void {
-  // An edition's scripts and stylesheets aren't the site's code, but they can be part of a runbook's test.
-  if (book?.edition?.edition.chain.some((editionDir) => file.startsWith(join(editionDir, "pages", "/"))) === true) {
-    [build, content, book] = [undefined, undefined, undefined];
-    return;
-  }
   const path = relative(repositoryRoot, file);
   const isCode = file.endsWith(".ts");
   // A failed import may have been missing this file.
@@ -111,7 +150,7 @@ function invalidate(file: string): void {
 
 /** Applies an edit once the requests before it are done, so that they can't store stale results. */
 function queueEdit(file: string): void {
-  edits = Promise.allSettled([edits, ...inFlight]).then(() => invalidate(file));
+  edits = Promise.allSettled([edits, ...inFlight]).then(() => followEdit(file));
 }
 
 async function respond(id: number, path: string): Promise<void> {

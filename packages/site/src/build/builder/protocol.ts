@@ -13,3 +13,13 @@ export type BuilderMessage =
   | { readonly id: number; readonly result: FileResult }
   /** The background build has ended, with an error if it failed. */
   | { readonly finished: true; readonly error?: string };
+
+/** The files that an edit changed, relative to the site, and the edited pages' warnings. */
+export interface SiteUpdate {
+  readonly written: readonly string[];
+  readonly removed: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** The editor process's response. Without an update, the edits need a full build. */
+export type EditResult = { readonly update?: SiteUpdate | undefined } | { readonly error: string };

@@ -2,6 +2,8 @@ import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
+import { lazy } from "./lazy.ts";
+import type { SiteUpdate } from "./protocol.ts";
 
 /** File contents by path, such as "lab/index.html". */
 export type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -28,23 +30,35 @@ const canWrite = ({ outputs }: Job, path: string): boolean => outputs.some((patt
 /** Writes a site to a directory, either all at once or as its files are requested. Each job runs at most once. */
 export class SiteBuild {
   readonly #dir: string;
-  readonly #jobs: readonly Job[];
+  #getJobs: () => readonly Job[];
   readonly #started = new Map<Job, Promise<readonly string[]>>();
   readonly #written = new Set<string>();
 
   constructor(dir: string, jobs: readonly Job[]) {
     this.#dir = dir;
-    this.#jobs = jobs;
+    this.#getJobs = () => jobs;
+  }
+
+  /**
+   * Switches to the jobs for an edited book, once the files that were already built have been updated. No job may be
+   * running.
+   */
+  followEdit(listJobs: () => readonly Job[], { written, removed }: SiteUpdate): void {
+    this.#getJobs = lazy(listJobs);
+    this.#started.clear();
+    for (const path of written) this.#written.add(path);
+    for (const path of removed) this.#written.delete(path);
   }
 
   /** Whether a file can only be built once everything else is. */
   isLast(path: string): boolean {
-    return this.#jobs.some((job) => job.isLast === true && canWrite(job, path));
+    return !this.#written.has(path) && this.#getJobs().some((job) => job.isLast === true && canWrite(job, path));
   }
 
   /** Builds a file if necessary, and reports whether the site has it. */
   async buildFile(path: string): Promise<boolean> {
-    for (const job of this.#jobs) {
+    if (this.#written.has(path)) return true;
+    for (const job of this.#getJobs()) {
       if (!this.#written.has(path) && canWrite(job, path)) await this.#run(job);
     }
     return this.#written.has(path);
@@ -52,7 +66,7 @@ export class SiteBuild {
 
   /** @param waitForTurn Called before each job, so that requests can go first. */
   async buildAll(waitForTurn?: () => Promise<void>): Promise<void> {
-    for (const job of this.#jobs) {
+    for (const job of this.#getJobs()) {
       await waitForTurn?.();
       await this.#run(job);
     }

@@ -26,8 +26,9 @@ export async function readBookForBuild(published?: PublishedIds): Promise<SiteBo
   return readSiteBook(undefined, published);
 }
 
-export function prepareContent(book: SiteBook): SiteContent {
-  const getManuals = lazy(() => readManuals());
+/** @param beforeEdit The content before an edit that left every outline alone. */
+export function prepareContent(book: SiteBook, beforeEdit?: SiteContent): SiteContent {
+  const getManuals = beforeEdit?.getManuals ?? lazy(() => readManuals());
   const groups = listPageGroups(book, getManuals).map((group) => ({ ...group, render: lazy(() => group.render()) }));
-  return { book, navigation: buildNavigation(book, listManuals()), groups, getManuals };
+  return { book, navigation: beforeEdit?.navigation ?? buildNavigation(book, listManuals()), groups, getManuals };
 }

@@ -97,6 +97,9 @@ function estimateReadingMinutes({ blocks }: Chapter): number {
   return Math.max(1, Math.round(words / pace.wordsPerMinute + claims.length * pace.minutesPerClaim));
 }
 
+/** Rounds up, so that most edits to an edition's page don't change its track's pages. */
+export const estimatePageMinutes = (page: Chapter): number => 5 * Math.ceil(estimateReadingMinutes(page) / 5);
+
 /** Returns every possible step by key. The handbook's exercises and drills disappear when an edition hides their chapter. */
 function buildCatalog(chapters: ReadonlyMap<string, Chapter>, editionDirs: readonly string[]): Map<string, Step> {
   const ownDrills = editionDirs.flatMap(listDrills);
@@ -226,7 +229,7 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
   const chapters = new Map(parts.flatMap((part) => part.chapters).map((chapter) => [chapter.id, chapter]));
   const editionDirs = edition?.edition.chain ?? [];
   const catalog = buildCatalog(chapters, editionDirs);
-  const trackOnly = edition && [...listPageSteps(edition, estimateReadingMinutes), ...listRehearsalSteps(edition)];
+  const trackOnly = edition && [...listPageSteps(edition, estimatePageMinutes), ...listRehearsalSteps(edition)];
   for (const [key, step] of trackOnly ?? []) catalog.set(key, step);
   const warnings = editionDirs.flatMap((dir) => checkDrillChapters(dir, chapters));
   const report = (problem: ContentError): void => void warnings.push(problem);

@@ -42,7 +42,7 @@ const collectAttributions = (chapter: Chapter, book: SiteBook): ReadonlyMap<stri
     }),
   );
 
-function formatChapter(chapter: Chapter, book: SiteBook): string {
+export function formatChapter(chapter: Chapter, book: SiteBook): string {
   const describeClaim = (id: string) => {
     const { description, control, leavesOut, experiment } = book.claims.get(id)!;
     const edited = book.here.get(id);
@@ -116,18 +116,25 @@ function describeCompanyPage({ isEditionPage, summary, blocks }: Chapter, compan
   return `${summary} ${company} changed ${headings.join(", ") || "the introduction"}.`;
 }
 
+const formatListItem = (title: string, url: string, summary: string): string => `- [${title}](${url}): ${summary}`;
+
+export const formatCompanyLink = (page: Chapter, book: SiteBook, getUrl: (page: string) => string): string =>
+  formatListItem(
+    toListText(getChapterSubject(page)),
+    getUrl(page.id),
+    toListText(describeCompanyPage(page, getCompanyName(book))),
+  );
+
 /** Returns `llms.txt`, the list of Markdown pages that coding assistants and `fieldbook docs` read. */
 export function formatPageList(book: SiteBook, manuals: readonly Manual[], getUrl: (page: string) => string): string {
   const formatLink = (page: string, title: string, summary: string): string =>
-    `- [${title}](${getUrl(page)}): ${summary}`;
+    formatListItem(title, getUrl(page), summary);
   const company = getCompanyName(book);
   const own = listCompanyPages(book);
   const groups = [
     {
       title: `From ${toListText(company)} (read these first)`,
-      links: own.map((page) =>
-        formatLink(page.id, toListText(getChapterSubject(page)), toListText(describeCompanyPage(page, company))),
-      ),
+      links: own.map((page) => formatCompanyLink(page, book, getUrl)),
     },
     { title: "Start here", links: [formatLink("answers", "Answers", answersSummary)] },
     ...groupChaptersByPart(book).map(({ title, chapters }) => ({

@@ -48,8 +48,7 @@ export function listPageSteps(edition: EditionBook, estimateMinutes: (page: Chap
     edition.pages.flatMap((page) => {
       const { id, title, subtitle } = page;
       const keys = (namesById.get(id) ?? [id]).map((name) => toStepKey("page", name));
-      // Rounded, so that most edits to the page don't change the other steps' pages.
-      const minutes = 5 * Math.ceil(estimateMinutes(page) / 5);
+      const minutes = estimateMinutes(page);
       const step: Step = { kind: "page", id, key: keys[0]!, title, url: chapterUrl(id), minutes, blurb: subtitle };
       return keys.map((key) => [key, step] as const);
     }),

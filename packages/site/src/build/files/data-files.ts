@@ -1,6 +1,5 @@
 import { bookDir } from "@fieldbook/book/dir";
 import {
-  anchorChapter,
   changesFeed,
   collectChapterChecks,
   dueCalendar,
@@ -8,15 +7,13 @@ import {
   dueItems,
   collectReviewFacts,
 } from "@fieldbook/content";
-import type { DueItem } from "@fieldbook/content";
-import { publishSources } from "@fieldbook/content/edits";
-import { createHash } from "node:crypto";
+import type { Chapter, DueItem } from "@fieldbook/content";
 import { publishedTracksFile } from "@fieldbook/content/progress";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { repositoryRoot } from "../data/manuals.ts";
 import type { Manual } from "../data/manuals.ts";
-import { buildMarkdownPages, formatPageList, withSiteLinks } from "../data/markdown-files.ts";
+import { buildMarkdownPages, formatCompanyLink, formatPageList, withSiteLinks } from "../data/markdown-files.ts";
 import { buildManualRedirects } from "../pages/manual-redirects.ts";
 import { getVerificationStatus, listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -24,8 +21,8 @@ import { readSiteUrl } from "../data/site-url.ts";
 import { readSiteLanguage } from "../data/site-language.ts";
 import { languages } from "../../shared/i18n/ui-text.ts";
 import { createTitleLookup } from "../pages/changes-page.ts";
-import { listEditLinks, listOutdatedAnswers } from "./editing-data.ts";
 import { listPublishedTracks } from "../pages/track-pages.ts";
+import { buildPublishedText } from "./published-text.ts";
 
 /** Records the build's settings, so the server can reject settings that don't match. */
 const formatBuildSettings = (environment: Readonly<Record<string, string | undefined>>): string => {
@@ -39,9 +36,14 @@ const formatBuildSettings = (environment: Readonly<Record<string, string | undef
   return JSON.stringify({ settings, languages: Object.keys(languages) });
 };
 
+const getMarkdownUrl = (page: string): string => `${readSiteUrl(process.env) ?? "."}/${page}.md`;
+
+/** Returns an edition's page's line in `llms.txt`. */
+export const formatListedPage = (page: Chapter, book: SiteBook): string =>
+  `\n${formatCompanyLink(page, book, getMarkdownUrl)}\n`;
+
 /** Returns the chapters, the manuals, and an edition's pages as Markdown, with their list. */
 export function buildTextFiles(book: SiteBook, manuals: readonly Manual[]): Readonly<Record<string, string>> {
-  const url = readSiteUrl(process.env) ?? ".";
   const pages = buildMarkdownPages(book, manuals);
   return {
     ...Object.fromEntries(
@@ -50,31 +52,8 @@ export function buildTextFiles(book: SiteBook, manuals: readonly Manual[]): Read
         page.startsWith("docs/") ? withSiteLinks(markdown) : markdown,
       ]),
     ),
-    "llms.txt": formatPageList(book, manuals, (page) => `${url}/${page}.md`),
+    "llms.txt": formatPageList(book, manuals, getMarkdownUrl),
   };
-}
-
-/** Returns the published text that discussions are anchored to. Identical text has the same revision. */
-function buildPublishedText(book: SiteBook) {
-  const { claims } = book;
-  const all = listAllPages(book);
-  const chapters = all.map(anchorChapter);
-  const revision = createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12);
-  const titles = Object.fromEntries(all.map(({ id, title }) => [id, title]));
-  const statements = Object.fromEntries([...claims.values()].map(({ id, description }) => [id, description]));
-  const pages = all.flatMap(({ id, title, owner, review, published, reviewEveryDays }) => {
-    const record = book.edition?.records?.get(id);
-    if (record === undefined) return [];
-    const { file, hash, origin, otherOrigins, predecessors, formerIds } = record;
-    const history = { origin, otherOrigins, predecessors, formerIds };
-    return [{ id, title, file, hash, ...history, owner, reviewed: review?.day, published, reviewEveryDays }];
-  });
-  const edition = book.edition && {
-    pages,
-    outdatedAnswers: listOutdatedAnswers(book),
-    sources: publishSources({ ...book, edition: book.edition.edition }, bookDir),
-  };
-  return { revision, chapters, titles, claims: statements, editLinks: listEditLinks(book), ...edition };
 }
 
 /**
@@ -139,7 +118,7 @@ export function collectManualFiles(manuals: readonly Manual[]): Readonly<Record<
 
 /** Returns the files that the server reads. */
 export const buildServerFiles = (book: SiteBook): Readonly<Record<string, string>> => ({
-  "published/text.json": JSON.stringify(buildPublishedText(book)),
+  ...buildPublishedText(book),
   "published/readiness.json": JSON.stringify(buildReadinessData(book)),
   [publishedTracksFile]: JSON.stringify(listPublishedTracks(book.course)),
   ".built-with": formatBuildSettings(process.env),

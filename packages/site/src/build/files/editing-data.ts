@@ -1,11 +1,9 @@
 /** The data that lets the server point an edition's authors to the file that they need to edit. */
 import { listAnswerPages } from "@fieldbook/content";
 import { findAnswerEditUrl, findEditUrl } from "../data/edit-links.ts";
-import { listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
-/** Answers come first, because their passages also belong to a chapter. */
-export function listEditLinks(book: SiteBook) {
+export function listAnswerEditLinks(book: SiteBook) {
   const answers = listAnswerPages(book).map((page) => ({
     chapter: page.chapter.id,
     blocks: [page.heading, ...page.body].map(({ id }) => id),
@@ -14,8 +12,7 @@ export function listEditLinks(book: SiteBook) {
       findAnswerEditUrl(page, book, { prefillSource: false }) ??
       findEditUrl(page.chapter.id, page.heading.file ?? page.chapter.path, book),
   }));
-  const pages = listAllPages(book).map(({ id, path }) => ({ chapter: id, url: findEditUrl(id, path, book) }));
-  return [...answers, ...pages].filter(({ url }) => url !== undefined);
+  return answers.filter(({ url }) => url !== undefined);
 }
 
 /** Lists the edition's own `answers/` files whose `basedOn` is out of date. */

@@ -6,11 +6,11 @@ import { companyText } from "../../shared/i18n/company-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { countChapters } from "../data/course.ts";
 import { findNewPageUrl } from "../data/edit-links.ts";
-import { getBookTitle, listAllPages } from "../data/site-book.ts";
+import { getBookTitle, introPageIds, listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { startTrackId } from "../data/tracks.ts";
 import { escapeHtml } from "../html.ts";
-import { findChangeTime, sortNewestFirst } from "../sections/citing-pages.ts";
+import { sortNewestFirst } from "../sections/citing-pages.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
 import { countPages, findFirstPage, renderNeighbors } from "../sections/page-tree.ts";
 import { renderOptions } from "../sections/render-options.ts";
@@ -75,15 +75,16 @@ function renderOtherTracks({ course }: SiteBook): string {
   return items.length === 0 ? "" : `<section><h2>${companyText.tracks}</h2><ul>${items.join("")}</ul></section>`;
 }
 
-function renderChanges(book: SiteBook): string {
+export function renderChanges(book: SiteBook): string {
+  const findChangeTime = ({ id, review }: Chapter) => book.edition?.records?.get(id)?.changed ?? review?.day;
   const format = new Intl.DateTimeFormat(uiText.tag, { dateStyle: "medium", timeZone: "UTC" });
   const items = sortNewestFirst(
     listAllPages(book).filter(({ isEditionPage }) => isEditionPage),
-    book,
+    findChangeTime,
   )
     .slice(0, limits.changes)
     .flatMap((page) => {
-      const day = findChangeTime(page, book)?.slice(0, 10);
+      const day = findChangeTime(page)?.slice(0, 10);
       return day === undefined
         ? []
         : renderItem(chapterUrl(page.id), page.title, [format.format(new Date(day)), page.owner]);
@@ -124,7 +125,7 @@ function renderBrowse(book: SiteBook): string {
 }
 
 export function buildCompanyHomePage(book: SiteBook): Page {
-  const readme = ["pages/readme", "pages/index"].flatMap((id) => book.pages.filter((page) => page.id === id)).at(0);
+  const readme = introPageIds.flatMap((id) => book.pages.filter((page) => page.id === id)).at(0);
   const title = getBookTitle(book);
   return {
     id: "index",

@@ -8,14 +8,15 @@ import { escapeHtml } from "../html.ts";
 
 const maxShown = 3;
 
-/** Returns the time of a page's last change in Git, or else the date of its review. */
-export const findChangeTime = ({ id, review }: Chapter, { edition }: SiteBook): string | undefined =>
-  edition?.records?.get(id)?.changed ?? review?.day;
-
-export function sortNewestFirst(pages: readonly Chapter[], book: SiteBook): readonly Chapter[] {
-  const getTime = (page: Chapter): number => Date.parse(findChangeTime(page, book) ?? "1970");
-  return pages.toSorted((a, b) => getTime(b) - getTime(a));
-}
+/** @param findTime Returns a date or time in ISO 8601. A page without one comes last. */
+export const sortNewestFirst = (
+  pages: readonly Chapter[],
+  findTime: (page: Chapter) => string | undefined,
+): readonly Chapter[] =>
+  pages
+    .map((page) => ({ page, time: Date.parse(findTime(page) ?? "1970") }))
+    .toSorted((a, b) => b.time - a.time)
+    .map(({ page }) => page);
 
 /** An answer has its own page, so a lesson's reader wouldn't otherwise see that the edition changed it. */
 const renderChangedAnswers = (chapter: Chapter, book: SiteBook): readonly string[] =>
@@ -30,7 +31,8 @@ export function renderCitingPages(chapter: Chapter, book: SiteBook): string {
   if (ids.size === 0 && answers.length === 0) return "";
   const pages = sortNewestFirst(
     listAllPages(book).filter(({ id }) => ids.has(id)),
-    book,
+    // By their last change, fixing a typo in one page would reorder every chapter that it links to.
+    ({ id, review }) => book.edition?.records?.get(id)?.created ?? review?.day,
   );
   const items = pages.map(({ id, title, owner }) => {
     const note = [book.edition?.records?.get(id)?.status, owner].filter(Boolean).join(" · ");

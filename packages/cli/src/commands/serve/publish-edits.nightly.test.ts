@@ -1,0 +1,92 @@
+import { freePort } from "@fieldbook/test-servers";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { fieldbookScript, useTempDir } from "../../fieldbook.fixture.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const buildMs = 900_000;
+
+async function start(command: string, name: string) {
+  const port = await freePort();
+  const env = { PATH: process.env["PATH"], HOME: join(dir, `${name}-home`), FIELDBOOK_DATA: join(dir, `${name}-data`) };
+  const child = spawn(process.execPath, [fieldbookScript, command, join(dir, name), "--port", String(port)], {
+    env: { ...env, FIELDBOOK_ACCOUNTS: "off" },
+  });
+  let output = "";
+  const closed = once(child, "exit");
+  const kill = () => (child.kill("SIGKILL"), closed);
+  onTestFinished(async () => void (child.kill(), await closed));
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += String(chunk)));
+  /** Returns the output since the last call, once it has this text. */
+  const waitFor = async (text: string): Promise<string> => {
+    await vi.waitUntil(() => output.includes(text), buildMs);
+    const printed = output;
+    output = "";
+    return printed;
+  };
+  const read = async (path: string): Promise<string> => (await fetch(`http://127.0.0.1:${port}${path}`)).text();
+  const readSearch = async (): Promise<string> => {
+    const files = (await read("/search-index.json")).match(/[\w-]+\.[\da-f]{8,}\.json/g) ?? [];
+    return (await Promise.all(files.map((file) => read(`/search-index/${file}`)))).join("");
+  };
+  return { pid: child.pid!, waitFor, read, readSearch, kill, readOutput: () => output };
+}
+
+function createEdition(name: string) {
+  writeTempFile(`${name}/edition.yaml`, "title: Ours\ncompany: Acme\nowner: Us\nbase: fieldbook\n");
+  writeTempFile(`${name}/pages/other.md`, "# Other\n\nRead [the runbook](drain.md).\n");
+  const write = (text: string, title = "Drain") => writeTempFile(`${name}/pages/drain.md`, `# ${title}\n\n${text}\n`);
+  write("Start in zanzibar.");
+  return write;
+}
+
+it("serves an edit without a build, and builds after anything else", { timeout: 3 * buildMs }, async () => {
+  const write = createEdition("served");
+  let server = await start("serve", "served");
+  await server.waitFor("Fieldbook is open");
+  const other = await server.read("/pages/other/");
+  // The two copies of the site take turns, so the third edit reuses the first one's.
+  for (const word of ["timbuktu", "samarkand", "kathmandu"]) {
+    write(`Start in ${word}. See [more](gone.md).`);
+    const printed = await server.waitFor("Published");
+    expect(printed).toMatch(/^served\/pages\/drain\.md:3: warning: .*\nPublished/);
+    const files = [await server.read("/pages/drain/"), await server.read("/llms.txt"), await server.readSearch()];
+    for (const text of files) expect(text.match(/zanzibar|timbuktu|samarkand|kathmandu/)?.[0]).toBe(word);
+  }
+  expect(await server.read("/pages/other/")).toBe(other);
+
+  write("Start in kathmandu.", "Empty");
+  expect(await server.waitFor("Published")).toContain("Building");
+  expect(await server.read("/pages/other/")).toContain("Empty");
+
+  execFileSync("pkill", ["-KILL", "-P", String(server.pid)]);
+  write("Start in valparaiso.", "Empty");
+  expect(await server.waitFor("Published")).toMatch(/until the next full build: .*SIGKILL.*Building/s);
+
+  write("Start in reykjavik.", "Empty");
+  expect(await server.waitFor("Published")).not.toContain("Building");
+  await server.kill();
+  server = await start("serve", "served");
+  await server.waitFor("Serving the last site");
+  expect(await server.read("/pages/drain/")).toContain("reykjavik");
+  await server.waitFor("Fieldbook is open");
+  expect(readdirSync(join(dir, "served-data", "serve")).filter((name) => name.includes("building"))).toHaveLength(1);
+});
+
+it("previews an edit, both on pages that were built before it and after it", { timeout: buildMs }, async () => {
+  const write = createEdition("previewed");
+  const server = await start("open", "previewed");
+  await server.waitFor("http://");
+  expect(await server.read("/pages/drain/")).toContain("zanzibar");
+  expect(await server.readSearch()).toContain("zanzibar");
+  write("Start in timbuktu.");
+  await expect.poll(() => server.read("/pages/drain/"), { timeout: buildMs }).toContain("timbuktu");
+  for (const text of [await server.readSearch(), await server.read("/published/pages/drain.json")])
+    expect(text.match(/zanzibar|timbuktu/)?.[0]).toBe("timbuktu");
+  write("Start in timbuktu.", "Empty");
+  await expect.poll(() => server.read("/pages/other/"), { timeout: buildMs }).toContain("Empty");
+  expect(server.readOutput()).not.toContain("couldn't be applied");
+});
