@@ -62,6 +62,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "threads/notices-client.ts": [is("due"), (page) => !isChapter(page) && has(" data-review-notice=")(page)],
   "diagram/client.ts": [has(" data-diagram=")],
   "course/client.ts": [has('<section class="resume"')],
+  "tracks/add-link.ts": [has(" data-add-link=")],
   "tracks/client.ts": [isTrack],
   "front/client.ts": [has('<a class="company-start"')],
   "course/review-client.ts": [has('class="review-score')],

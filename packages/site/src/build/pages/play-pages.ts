@@ -3,7 +3,7 @@ import { chapterUrl, formatPlayCommand, getPlayUrl } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
-import { renderCopyButton } from "../sections/code-note.ts";
+import { findRehearsalTrack, renderRehearsalCommand } from "../sections/rehearsal-command.ts";
 import type { Page, PageGroup } from "./page.ts";
 
 const getPlayId = (page: Chapter): string => getPlayUrl(chapterUrl(page.id)).slice(1, -1);
@@ -17,7 +17,7 @@ function buildPlayPage(page: Chapter, alert: string, book: SiteBook): Page {
     description: "Rehearse one of our incidents on real servers.",
     html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(alert).replaceAll("\n", "<br>")}</p>
 <p>Run this on Linux, in a clone of our handbook’s repository, after <code>npm install</code>. On any machine with Podman or Docker, you can <a href="/docs/guides/rehearse/#use-a-container">add <code>--container</code></a>.</p>
-<pre id="command" tabindex="0"><code>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
+${renderRehearsalCommand("command", command, findRehearsalTrack(book.course, getPlayId(page)))}
 <p>You get a shell on real servers, in a sandbox. Type <code>hint</code> if you’re stuck, and <code>exit</code> for your grade.</p>
 <p>Afterward, read <a href="${escapeHtml(chapterUrl(page.id))}">the postmortem</a>, which gives away the cause.</p></div>`,
     headings: [],

@@ -4,7 +4,7 @@ import { listAllRehearsalOffers, listOffersByRunbook } from "../data/rehearsals.
 import type { RehearsalOffer } from "../data/rehearsals.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
-import { renderCopyButton } from "../sections/code-note.ts";
+import { findRehearsalTrack, renderRehearsalCommand } from "../sections/rehearsal-command.ts";
 import type { Page } from "./page.ts";
 
 function renderComparison({ name, command, runbookUrl, hasWorkedSolution }: RehearsalOffer, book: SiteBook): string {
@@ -20,6 +20,7 @@ function renderComparison({ name, command, runbookUrl, hasWorkedSolution }: Rehe
 const buildRehearsalPage = (
   { pageId, title, note, command, hasWorkedSolution, card }: RehearsalOffer,
   comparison: string,
+  trackId: string | undefined,
 ): Page => ({
   id: pageId,
   title,
@@ -27,7 +28,7 @@ const buildRehearsalPage = (
   description: `Rehearse it on real servers. ${card.alert}`,
   html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(card.alert)}</p>
 <p><a href="/docs/reference/package/#install">Install Fieldbook</a>, and run this on Linux. On any machine with Podman or Docker, you can <a href="/docs/guides/rehearse/#use-a-container">add <code>--container</code></a>.</p>
-<pre id="command" tabindex="0"><code>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
+${renderRehearsalCommand("command", command, trackId)}
 <p>You get a shell on real servers, in a sandbox. Type <code>hint</code> if you’re stuck, and <code>exit</code> for your grade and a timeline like this one.</p>
 ${drawTimeline(card.timeline).toString()}
 <p>The script pasted the ${hasWorkedSolution ? "worked solution" : "runbook"} without stopping to read or think. You’ll take longer, and your time isn’t graded.</p>
@@ -37,4 +38,6 @@ ${comparison}</div>`,
 });
 
 export const buildRehearsalPages = (book: SiteBook): readonly Page[] =>
-  listAllRehearsalOffers(book).map((offer) => buildRehearsalPage(offer, renderComparison(offer, book)));
+  listAllRehearsalOffers(book).map((offer) =>
+    buildRehearsalPage(offer, renderComparison(offer, book), findRehearsalTrack(book.course, offer.pageId)),
+  );

@@ -11,7 +11,7 @@ import { findStepAfter } from "../data/reading-order.ts";
 import { getRehearsalAnchor, startTrackId } from "../data/tracks.ts";
 import type { Track } from "../data/tracks.ts";
 import { escapeHtml } from "../html.ts";
-import { renderCopyButton } from "../sections/code-note.ts";
+import { renderRehearsalCommand } from "../sections/rehearsal-command.ts";
 import { formatStepLabel, renderStepAttributes } from "../sections/step-html.ts";
 import type { Page, PageGroup } from "./page.ts";
 
@@ -27,11 +27,7 @@ const describeStep = (step: Step): TrackStep => ({
 export const listPublishedTracks = ({ tracks }: Course): readonly PublishedTrack[] =>
   tracks.map((track) => ({ ...track, steps: track.steps.map(describeStep) }));
 
-/** The script adds `--link`, because only the browser knows the page's URL. */
-const renderCommand = (id: string, command: string): string =>
-  `<pre id="${id}" tabindex="0"><code data-add-link>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton(id)}</div>`;
-
-function renderStep(step: Step, index: number): string {
+function renderStep(step: Step, index: number, trackId: string): string {
   const { title, minutes, blurb, rehearsal } = step;
   const url = rehearsal === undefined ? step.url : rehearsal.playUrl;
   const name = url === undefined ? escapeHtml(title) : `<a href="${escapeHtml(url)}">${escapeHtml(title)}</a>`;
@@ -41,10 +37,10 @@ function renderStep(step: Step, index: number): string {
   const id = rehearsal === undefined ? "" : ` id="${escapeHtml(getRehearsalAnchor(step))}"`;
   return `<li${id} ${renderStepAttributes(step)}><label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"${rehearsal === undefined ? "" : " disabled"} aria-label="${labels.done}: ${escapeHtml(title)}"></label>
 <div class="track-step"><b>${name}</b><small>${escapeHtml(notes)}</small></div><p class="track-result" data-field="result"></p>
-${rehearsal === undefined ? "" : `<div class="track-command">${renderCommand(`command-${index + 1}`, rehearsal.command)}</div>`}</li>`;
+${rehearsal === undefined ? "" : `<div class="track-command">${renderRehearsalCommand(`command-${index + 1}`, rehearsal.command, trackId)}</div>`}</li>`;
 }
 
-function renderRehearsalHelp({ steps }: Track): string {
+function renderRehearsalHelp({ id, steps }: Track): string {
   const rehearsals = steps.flatMap(({ rehearsal }) => rehearsal ?? []);
   if (rehearsals.length === 0) return "";
   const hasOwn = rehearsals.some(({ isOwn }) => isOwn);
@@ -54,7 +50,7 @@ function renderRehearsalHelp({ steps }: Track): string {
   return `<section class="track-help"><h2>Passing a rehearsal</h2>
 <p><a href="/docs/reference/package/#install">Install Fieldbook</a>, and run the step’s command on Linux. On any machine with Podman or Docker, you can <a href="/docs/guides/rehearse/#use-a-container">add <code>--container</code></a>.${where} When you pass, it prints a link. Open that link to check off the step. You can use hints, and try as often as you like.</p>
 <div class="needs-script"><p>If you lose the link, or played without <code>--link</code>, print it again on the same machine:</p>
-${renderCommand("command-link", `${hasOwn ? "npx --no-install " : ""}fieldbook rehearse`)}</div></section>`;
+${renderRehearsalCommand("command-link", `${hasOwn ? "npx --no-install " : ""}fieldbook rehearse`, id)}</div></section>`;
 }
 
 /** The course goes on after the start track, whose last step may be a rehearsal with no Next link. */
@@ -82,7 +78,7 @@ function buildTrackPage(track: Track, course: Course): Page {
 <h1 id="_top">${escapeHtml(title)}</h1><div data-search-ignore>${leads.length === 0 ? "" : leadLine}
 <section class="track-box" data-field="offer" aria-label="Pass from a link" tabindex="-1" hidden></section>
 <noscript><p>Checking off steps needs JavaScript.</p></noscript>
-<ol class="track-steps">${steps.map(renderStep).join("\n")}</ol>${renderCourseLink(track, course)}
+<ol class="track-steps">${steps.map((step, index) => renderStep(step, index, id)).join("\n")}</ol>${renderCourseLink(track, course)}
 <section class="track-box needs-script" aria-label="Sharing"><div data-field="sharing" tabindex="-1"><p><b>Your progress is private.</b> To show it to someone, copy it as text.</p></div>
 <p class="track-actions"><button type="button" data-field="copy">Copy as text</button> <span role="status" data-field="copied"></span></p><pre data-field="text" tabindex="0" hidden></pre>
 <p class="track-saved" data-save-status>Saved on this device</p></section>

@@ -1,6 +1,5 @@
 /** A track's page: each step's result, passes from a link, and sharing. */
 import { describeStepResult, readStepResult } from "@fieldbook/content/progress";
-import { quoteForShell } from "@fieldbook/kernel/internal";
 import { copyCode } from "../../shared/copy-code.ts";
 import { make } from "../../shared/dom.ts";
 import { hasAccount } from "../../shared/storage.ts";
@@ -27,9 +26,6 @@ watchProgress(() => {
     );
   }
 });
-
-for (const command of page.querySelectorAll("[data-add-link]"))
-  command.append(` --link ${quoteForShell(location.origin + location.pathname)}`);
 
 getField("copy").addEventListener("click", () => {
   // The learner sees what they're about to send, and can select it if the clipboard is blocked.
