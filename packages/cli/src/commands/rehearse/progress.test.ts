@@ -20,7 +20,7 @@ it("keeps unknown entries, and a pass from another terminal", () => {
   expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({
     ...saved,
     [incident.name]: ["retired", first, second],
-    passedOn: { [incident.name]: { [first]: expect.any(String), [second]: expect.any(String) } },
+    passedOn: { [incident.name]: { [first]: expect.any(String) as unknown, [second]: expect.any(String) as unknown } },
   });
   expect(open("kept").countPassed(incident)).toBe(2);
 });

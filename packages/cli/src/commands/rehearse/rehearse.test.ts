@@ -26,7 +26,7 @@ it("lists them from easiest to hardest in 80 columns, with progress and what to 
 it("prints a lost link again, with or without days", async () => {
   const reprint = () => runFieldbook("rehearse", "--link", "https://example.org/tracks/a/?x#passed:old");
   writeTempFile("fieldbook/rehearsals.json", "{}");
-  expect(await reprint()).toMatchObject({ code: 2, err: expect.stringContaining("No passes are saved") });
+  expect(await reprint()).toMatchObject({ code: 2, err: expect.stringContaining("No passes are saved") as unknown });
   const passedOn = { "redis-full": { "no-ttl": "2027-01-05" }, failover: { unlisted: "2027-01-05" } };
   const saved = { "blocked-table": ["prepared", "retired"], "redis-full": ["no-ttl"], passedOn };
   writeTempFile("fieldbook/rehearsals.json", JSON.stringify(saved));

@@ -25,7 +25,7 @@ it.each<[string, Task, Result["code"], object]>([
     "a passed game",
     game,
     0,
-    { "redis-full": ["no-ttl"], passedOn: { "redis-full": { "no-ttl": expect.any(String) } } },
+    { "redis-full": ["no-ttl"], passedOn: { "redis-full": { "no-ttl": expect.any(String) as unknown } } },
   ],
   ["a failed game", game, 1, {}],
   ["no verdict", game, 2, {}],
