@@ -43,7 +43,7 @@ async function readTable(): Promise<readonly string[]> {
 /** Creates an edition with the guide's track and a start track, and serves it. Returns the first owner's link. */
 async function startServer(): Promise<string> {
   runFieldbook("edition", "new", dir);
-  const [, course] = /```yaml\n(.*?)```/s.exec(readFileSync(repoPath("docs/guides/tracks.md"), "utf8"))!;
+  const [, course] = /```yaml\n(.*?)```/s.exec(readFileSync(repoPath("docs/guides/edition-tracks.md"), "utf8"))!;
   const start = "    start: { title: Day one, steps: [{ page: postmortems/example }, { rehearsal: redis-full }] }\n";
   const starter = readFileSync(join(dir, "edition.yaml"), "utf8");
   writeFileSync(join(dir, "edition.yaml"), starter.replace(/^course:\n(?: .*\n)+/m, course + start));

@@ -26,7 +26,7 @@ const guidesWithoutOutput = new Set([
   "rehearse-game-day",
   "rehearse-your-own",
   "rehearse-your-system",
-  "tracks",
+  "edition-tracks",
 ]);
 
 /** The first example of every guide that shows a command's output. */

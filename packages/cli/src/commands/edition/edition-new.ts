@@ -80,7 +80,7 @@ company: ${JSON.stringify(title)}
 # logo: logo.svg
 
 # A track is a checklist that you can send to someone. This one is at /tracks/on-call/.
-# To set it up, see: npx --no-install fieldbook docs guides/tracks
+# To set it up, see: npx --no-install fieldbook docs guides/edition-tracks
 course:
   why: New engineers practice before they join the on-call rotation.
   tracks:
