@@ -96,7 +96,7 @@ describe.skipIf(whyNoChromium !== undefined)(
       await ada.goto(server.url + chapter);
       const block = await select(ada, 1, 10, 20);
       await ada.locator(".threads-select").click();
-      await ada.locator(".threads-panel textarea").fill("Does the *backlog* count too?");
+      await ada.locator(".threads-panel textarea").fill("Does the **backlog** count too?");
       await ada.getByRole("button", { name: "Start thread" }).click();
       await ada.locator(".thread-post", { hasText: "Does the backlog count too?" }).waitFor();
 
