@@ -1,6 +1,7 @@
 import { fstatSync, lstatSync, readdirSync, watch } from "node:fs";
 import type { FSWatcher, Stats } from "node:fs";
 import { basename, join } from "node:path";
+import { lazy } from "./lazy.ts";
 
 /** Editors' temporary files, and the like. Vim creates "4913" to test a directory. */
 const temporaryName = /^(?:\.#.*|\..*\.sw[a-p]|\.DS_Store|nohup\.out|4913|sed\w{6})$|~$|\.tmp(?:$|\.)/;
@@ -10,9 +11,15 @@ const ignoredName = /^(?:\..*|node_modules)$|\.log$|\.test\.ts(?:$|\.)/;
 
 const generatedName = /^(?:dist|dist\.building-.*|target|testdata)$/;
 
+/**
+ * Without `bigint`, Node keeps the result where `realpathSync` looks. After a pipe's, the next import doesn't follow
+ * symlinks.
+ */
+const getOutputs = lazy(() => [1, 2].map((descriptor) => fstatSync(descriptor, { bigint: true })));
+
 /** If this process's output is redirected into a watched directory, every build would start the next. */
 export const isOwnOutput = ({ dev, ino }: Stats): boolean =>
-  [fstatSync(1), fstatSync(2)].some((output) => output.dev === dev && output.ino === ino);
+  getOutputs().some((output) => Number(output.dev) === dev && Number(output.ino) === ino);
 
 /** Git can remove or replace a directory right after it's listed. The build reports a directory that it can't read. */
 const isUnreadable = (error: unknown): boolean =>
