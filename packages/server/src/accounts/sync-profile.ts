@@ -13,6 +13,7 @@ import {
   readEmail,
   isEmailUnverified,
   isEmailVerified,
+  isPersonalGoogleAccount,
   readName,
 } from "./provider-profile.ts";
 
@@ -94,7 +95,8 @@ export async function syncProfile(
         if (!(error instanceof AccountError)) throw error;
         await updateProfile(store, tx, userId, { id: userId, name, email: user.email });
       }
-      if (isEmailVerified(profile)) {
+      // A personal Google account stays verified after its address has gone to someone else.
+      if (isEmailVerified(profile) && !isPersonalGoogleAccount(profile)) {
         await recordConfirmation(store, tx, {
           userId,
           email: readEmail(profile),
