@@ -28,6 +28,13 @@ export interface PageRecord extends Pick<PageFacts, "status" | "date"> {
   readonly changed: string | undefined;
   /** Its former IDs, except those that another page has now. */
   readonly formerIds: readonly string[];
+  /**
+   * Each ID that it's had, starting with the current one, in a form that no other page has had. The second page to be
+   * called "pages/outage" has "pages/outage~2".
+   */
+  readonly exclusiveIds: readonly string[];
+  /** The time of the commit that gave it its file name, in ISO 8601. */
+  readonly named?: string | undefined;
 }
 
 /** Lists the IDs of a decomposed file name and its composed form, if they differ. */
@@ -121,6 +128,26 @@ export class PageIdentities {
     );
   }
 
+  /**
+   * @param ids The IDs that lead to the page now, starting with its own.
+   * @param departures By ID, oldest first.
+   */
+  #listExclusiveIds(
+    page: PageLinks,
+    ids: readonly string[],
+    departures: ReadonlyMap<string, readonly Departure[]>,
+  ): readonly string[] {
+    const own = this.#findVersion(page)?.lineage;
+    const isOwn = (lineage: Lineage | undefined): boolean =>
+      lineage === own || this.#currentIds.get(lineage) === page.id;
+    const givenUp = this.#departures.filter(({ lineage }) => isOwn(lineage)).map(({ id }) => id);
+    return [...new Set([...ids, ...givenUp])].flatMap((id) => {
+      const holders = new Set<Lineage | undefined>(departures.get(id)?.map(({ lineage }) => lineage));
+      if (ids.includes(id)) holders.add(own);
+      return [...holders].flatMap((holder, index) => (isOwn(holder) ? [index === 0 ? id : `${id}~${index + 1}`] : []));
+    });
+  }
+
   /** Returns the records by page ID. */
   listRecords(): ReadonlyMap<string, PageRecord> {
     const formerIds = Map.groupBy(this.#moves.keys(), (id) => this.#moves.get(id));
@@ -130,6 +157,7 @@ export class PageIdentities {
       this.#departures.flatMap((left) => [left, { ...left, id: toPageId(left.file) }]),
       ({ id }) => id,
     );
+    const departuresById = Map.groupBy(this.#departures, ({ id }) => id);
     return new Map(
       [...this.#pages].map(([id, page]) => {
         const version = this.#findVersion(page);
@@ -155,6 +183,8 @@ export class PageIdentities {
             status,
             date,
             formerIds: formerIds.get(id) ?? [],
+            exclusiveIds: this.#listExclusiveIds(page, [id, ...(formerIds.get(id) ?? [])], departuresById),
+            named: version?.namedIn.time,
           },
         ];
       }),

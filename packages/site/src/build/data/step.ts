@@ -4,6 +4,8 @@ import type { StepKind } from "@fieldbook/content";
 export interface TrackRehearsal {
   /** The incident's name in a pass link. */
   readonly name: string;
+  /** When it took that name from another page, in ISO 8601. */
+  readonly nameReusedAt?: string | undefined;
   readonly command: string;
   readonly variations: number;
   readonly isOwn: boolean;

@@ -15,6 +15,8 @@ const tracks = {
       { page: "Fail Over" },
       { page: "shadow" },
       { rehearsal: "locked" },
+      { rehearsal: "disk" },
+      { rehearsal: "full disk" },
       { rehearsal: "redis-full" },
       { rehearsal: "shadow" },
     ],
@@ -34,11 +36,16 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
   writeFileSync(join(dir, "pages/Fail Over.md"), "# Fail over\n\nPromote the standby.\n");
   writeFileSync(join(dir, "pages/shadow.md"), "# Shadow a shift\n\nAsk for one.\n");
   writeFileSync(join(dir, "pages/locked.md"), "# Locked\n\n## Alert\n\nDown.\n\n```sh fault\ntrue\n```\n");
+  writeFileSync(join(dir, "pages/disk.md"), "# Full disk\n\n## Alert\n\nNo space.\n\n```sh fault\necho fill\n```\n");
   git("init", "-b", "main");
   git("add", ".");
   git("commit", "-m", "Start");
   git("mv", "pages/locked.md", "pages/locked table.md");
+  git("mv", "pages/disk.md", "pages/full disk.md");
   git("commit", "-m", "Rename");
+  writeFileSync(join(dir, "pages/disk.md"), "# Slow disk\n\n## Alert\n\nSlow.\n\n```sh fault\necho stall\n```\n");
+  git("add", ".");
+  git("commit", "-m", "Reuse a name");
 
   const { course } = await readSiteBook(dir);
   const [onCall, ...others] = listPublishedTracks(course);
@@ -47,12 +54,16 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
     ["Our page", { mark: "fieldbook-step:page:Fail Over.md" }],
     ["Our page", { mark: "fieldbook-step:page:shadow" }],
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/locked-table:", "fieldbook-pass:pages/locked:"] }],
+    ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/disk~2:"] }],
+    ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/full-disk:", "fieldbook-pass:pages/disk:"] }],
     ["Rehearsal", { passPrefixes: ["fieldbook-pass:redis-full:"] }],
   ]);
   expect(course.tracks[0]!.steps[2]!.rehearsal).toMatchObject({
     command: "npx --no-install fieldbook rehearse 'locked table'",
     playUrl: "/practice/pages/locked-table/",
   });
+  const reusedNames = course.tracks[0]!.steps.filter(({ rehearsal }) => rehearsal?.nameReusedAt !== undefined);
+  expect(reusedNames.map(({ title }) => title)).toEqual(["Slow disk"]);
   expect(course.warnings?.map(({ problem }) => problem)).toEqual(['Unknown rehearsal "shadow".']);
   expect(course.steps.filter(({ kind }) => kind === "rehearsal" || kind === "page")).toEqual([]);
   expect(renderTrackEnd(course, "pages/fail-over")).toContain('href="/tracks/start/#rehearse-redis-full"');

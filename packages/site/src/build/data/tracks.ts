@@ -55,11 +55,16 @@ export function listPageSteps(edition: EditionBook, estimateMinutes: (page: Chap
   );
 }
 
-/** @param ids The incident's ID, and then its former IDs. */
-const createRehearsalStep = (ids: readonly string[], title: string, rehearsal: TrackRehearsal): Step => ({
+/** @param passIds The IDs that its passes are stored under. A new pass gets the first. */
+const createRehearsalStep = (
+  id: string,
+  passIds: readonly string[],
+  title: string,
+  rehearsal: TrackRehearsal,
+): Step => ({
   kind: "rehearsal",
-  id: ids[0]!,
-  key: toRehearsalKey(ids),
+  id,
+  key: toRehearsalKey(passIds),
   title,
   // `resolveTracks` sets this.
   url: "",
@@ -77,8 +82,9 @@ export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, St
     if (incidentAlert === undefined || record === undefined) continue;
     const name = formatIncidentName(record.file, stockNames);
     const playUrl = getPlayUrl(chapterUrl(id));
-    const rehearsal = { name, command: formatPlayCommand(name), variations: 1, isOwn: true, playUrl };
-    const step = createRehearsalStep([id, ...record.formerIds], title, rehearsal);
+    const nameReusedAt = record.predecessors.length > 0 ? record.named : undefined;
+    const rehearsal = { name, command: formatPlayCommand(name), variations: 1, isOwn: true, playUrl, nameReusedAt };
+    const step = createRehearsalStep(id, record.exclusiveIds, title, rehearsal);
     for (const spelling of namesById.get(id) ?? [name]) steps.set(toStepKey("rehearsal", spelling), step);
   }
   const offers = listAllRehearsalOffers(edition);
@@ -86,7 +92,7 @@ export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, St
     const { summary, variations } = readStoredResult(bookDir, name)!.card;
     const playUrl = offers.find((offer) => offer.name === name)?.url;
     const rehearsal = { name, command: getRehearsalCommand({ name }), variations, isOwn: false, playUrl };
-    steps.set(toStepKey("rehearsal", name), createRehearsalStep([name], summary, rehearsal));
+    steps.set(toStepKey("rehearsal", name), createRehearsalStep(name, [name], summary, rehearsal));
   }
   return steps;
 }

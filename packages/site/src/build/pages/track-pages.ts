@@ -66,7 +66,11 @@ function buildTrackPage(track: Track, course: Course): Page {
   const data: TrackData = {
     id,
     title,
-    steps: steps.map((step) => ({ ...describeStep(step), incident: step.rehearsal?.name })),
+    steps: steps.map((step) => ({
+      ...describeStep(step),
+      incident: step.rehearsal?.name,
+      nameReusedAt: step.rehearsal?.nameReusedAt,
+    })),
   };
   const size = pluralize(steps.length, "step");
   const leadLine = `<p class="track-leads">${leads.length === 1 ? "Lead" : "Leads"}: ${escapeHtml(leads.join(", "))}</p>`;

@@ -12,6 +12,13 @@ export interface NewPass {
 /** The terminal can be in a time zone that's up to 14 hours ahead of UTC. */
 const maxOffsetMs = 14 * 60 * 60 * 1000;
 
+/** A day ends 36 hours after it starts in UTC, in the last time zone. */
+const dayEndMs = 36 * 60 * 60 * 1000;
+
+/** The terminal saves a pass under its file's name, so one from before a page took that name was at another incident. */
+const isForEarlierPage = (day: string, nameReusedAt: string | undefined): boolean =>
+  nameReusedAt !== undefined && (day === undatedPass || Date.parse(day) + dayEndMs < Date.parse(nameReusedAt));
+
 /** Returns the passes that would change the reader's progress in this track, or else the reason that there are none. */
 export function matchPasses(
   passes: readonly Pass[],
@@ -23,7 +30,8 @@ export function matchPasses(
     // A Mac's file names can be in another Unicode form than the build's.
     const step = steps.find((candidate) => candidate.incident?.normalize() === incident.normalize());
     const prefix = step?.keys.passPrefixes?.[0];
-    return step === undefined || prefix === undefined ? [] : { title: step.title, key: prefix + variation, day };
+    if (step === undefined || prefix === undefined || isForEarlierPage(day, step.nameReusedAt)) return [];
+    return { title: step.title, key: prefix + variation, day };
   });
   if (inTrack.length === 0) return "other track";
   // The later day always wins, so a wrong one could never be corrected.

@@ -8,5 +8,7 @@ export interface TrackData {
   readonly steps: readonly (TrackStep & {
     /** A rehearsal's name in a pass link. */
     readonly incident?: string | undefined;
+    /** When it took that name from another page, in ISO 8601. */
+    readonly nameReusedAt?: string | undefined;
   })[];
 }

@@ -49,3 +49,14 @@ it.each([
   const now = Date.parse("2027-01-05T20:00Z");
   expect(matchPasses([{ incident, variation: "no-ttl", day }], track, work, now)).toEqual(expected);
 });
+
+it.each([
+  ["undated", "other track"],
+  ["2027-01-03", "other track"],
+  // It's still January 4 in California.
+  ["2027-01-04", [{ title: "Café", key: "fieldbook-pass:pages/cafe:fault", day: "2027-01-04" }]],
+])("only offers a pass from %s if the page had taken the incident's name by then", (day, expected) => {
+  const steps = [{ ...track.steps[3]!, nameReusedAt: "2027-01-05T02:00:00Z" }];
+  const passes = [{ incident: "Café", variation: "fault", day }];
+  expect(matchPasses(passes, { ...track, steps }, new Map(), Date.parse("2027-02-01"))).toEqual(expected);
+});
