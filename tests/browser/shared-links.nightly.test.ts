@@ -21,8 +21,13 @@ describe.skipIf(whyNoChromium !== undefined)("someone else's link", { timeout: 2
     await site.visit(`${drillPath}#phone,hand-over,tell.0,explain.1`, options, async (page) => {
       await page.locator(".oc-debrief").waitFor();
       expect(await readWork(page)).toEqual({});
+      await returnTo(page, `${drillPath}#phone,act.no-retries.all`);
+      await finishDrill(page);
+      await page.getByText("it doesn’t count as your result").waitFor();
+      expect(await readWork(page)).toEqual({});
       await press(page, "Play again", "Acknowledge", "Wait 1 min");
       await finishDrill(page);
+      expect(await page.locator(".oc-debrief").innerText()).not.toContain("from a link");
       const own = await readWork(page);
       expect(own).toHaveProperty(["on-call:nobody-can-open-the-shop"]);
       await returnTo(page, `${drillPath}#phone,act.no-retries.all`);

@@ -238,6 +238,7 @@ class Player {
     const hasFinished = this.#state !== undefined && this.#state.debrief === undefined && state.debrief !== undefined;
     const fragment = this.#role === undefined ? formatFragment(this.#challenge, this.#moves) : undefined;
     if (hasFinished && this.#saved.counts(fragment)) storeResult(this.#data, this.#moves, state.debrief);
+    else if (hasFinished && fragment !== undefined) this.#controls = { ...this.#controls, isFromLink: true };
     this.#state = state;
     this.#setBusy(false);
     if (state.debrief !== undefined) void this.#linkPlayground();

@@ -18,6 +18,8 @@ export interface Controls {
   readonly instancesService?: string | undefined;
   readonly trace?: number | undefined;
   readonly isStatusOpen?: boolean;
+  /** Whether the player finished a run from a link, which isn't stored as their result. */
+  readonly isFromLink?: boolean;
   /** The result of “Copy as postmortem.” */
   readonly postmortem?: CopyResult;
   readonly challengeLink?: CopyResult;

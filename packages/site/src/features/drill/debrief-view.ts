@@ -229,10 +229,14 @@ export function renderDebrief(data: DrillData, view: ViewState, { scores, next, 
     won && markup`<p class="oc-win">✓ ${describeWin(computeImpact(actual), computeImpact(best), debrief.bestAt)}</p>`;
   const comparison =
     challenge && markup`<p><strong>${compareWithChallenge(computeImpact(actual), challenge)}</strong></p>`;
+  const linkNotice =
+    controls.isFromLink === true &&
+    markup`<p>This run started from a link, so it doesn’t count as your result. To start your own, press “Play again.”</p>`;
   const outcomesHeader = { id: "each", title: "How each action does on its own", note: `Taken at ${debrief.bestAt}` };
   return markup`<div class="oc-bar" data-key="bar"><dl>${stats}</dl><p class="oc-buttons">${links}</p></div>
 <div class="oc-console oc-debrief" data-key="debrief"><div class="oc-primary">${[
     renderCard({ id: "headline", title: headline }, [
+      linkNotice,
       win,
       comparison,
       renderChallenge(view, debrief),
