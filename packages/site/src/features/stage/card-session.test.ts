@@ -68,3 +68,23 @@ it("remembers Show me after a reload, and can still undo it", () => {
   session.undo();
   expect([session.moves, session.isBorrowed]).toEqual([["mine"], false]);
 });
+
+it("credits the reader for solving a link's puzzle from the start with the same moves", () => {
+  stubBrowser({});
+  const session = new CardSession("p", `${page}?moves.p=a`);
+  session.replace([]);
+  session.add("a");
+  session.markSolved();
+  expect(session.isBorrowed).toBe(false);
+});
+
+it("credits the reader for the next incident that they solve after Show me", () => {
+  stubBrowser({});
+  const session = new CardSession("p", page);
+  session.replace(["answer"], true);
+  session.add("look");
+  expect(session.isBorrowed).toBe(true);
+  for (const move of ["next", "fix"]) session.add(move);
+  session.markSolved();
+  expect([session.isBorrowed, new CardSession("p", page).isBorrowed]).toEqual([false, false]);
+});

@@ -20,8 +20,8 @@ export class CardSession {
   #showsLink: boolean;
   /** The problems that were solved on this page, in case storage is blocked. */
   readonly #solved = new Set<string>();
-  /** The joined moves of a link that the reader hasn't changed yet. */
-  #untouchedLink: string | undefined;
+  /** The joined moves of someone else's link, until the reader makes a winning move. */
+  #borrowedLink: string | undefined;
   #urlTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #replaced: Replacement[] = [];
   readonly #listeners: (() => void)[] = [];
@@ -37,7 +37,7 @@ export class CardSession {
     this.#isTouched = this.#moves.length > 0;
     // The end of a unit links to the reader's own win.
     const isOwnWin = loadItem(getCardSolvedKey(id)) === joinMoves(this.#moves);
-    if (this.#showsLink && !isOwnWin) this.#untouchedLink = joinMoves(this.#moves);
+    if (this.#showsLink && !isOwnWin) this.#borrowedLink = joinMoves(this.#moves);
     const replacement = this.#showsLink ? undefined : store.loadReplacement();
     if (replacement !== undefined) this.#replaced.push(replacement);
   }
@@ -59,7 +59,7 @@ export class CardSession {
   /** Whether the moves came from "Show me" or from someone else's link, so they aren't the reader's solution. */
   get isBorrowed(): boolean {
     const [last, joined] = [this.#replaced.at(-1), joinMoves(this.#moves)];
-    return joined === this.#untouchedLink || (last?.isAnswer === true && `${joined}~`.startsWith(`${last.after}~`));
+    return joined === this.#borrowedLink || (last?.isAnswer === true && `${joined}~`.startsWith(`${last.after}~`));
   }
 
   get canUndo(): boolean {
@@ -110,7 +110,12 @@ export class CardSession {
     this.#isTouched = true;
   }
 
+  /** Records that the reader made the winning move, even if they saw an answer earlier. */
   markSolved(result?: CardView["result"]): void {
+    this.#borrowedLink = undefined;
+    const last = this.#replaced.pop();
+    if (last !== undefined) this.#replaced.push({ ...last, isAnswer: false });
+    if (!this.#showsLink) this.#store.saveReplacement(this.#replaced.at(-1));
     const keepsResult = this.#showsLink && this.#store.isSolved(this.#moves);
     this.#solved.add(this.#store.getProblemId(this.#moves));
     if (keepsResult) return;
