@@ -44,6 +44,8 @@ it("compiles every exercise's code without moving any line", () => {
 it.each([
   "class Config { constructor(public cap: number) {} } report(new Config(200).cap);",
   "class A { constructor(readonly a: number) {} } class B extends A { constructor(private b = 1) { super(199); } sum() { return this.a + this.b; } } report(new B().sum());",
+  "class A { get = () => this.cap; constructor(private cap: number) {} } report(new A(200).get());",
+  "class A { cap = 200; tokens = this.cap; constructor(cap: number) { this.cap = cap; } } report(new A(1).tokens);",
   "enum Limit { Low = 199, Cap } report(Limit.Cap);",
   "const enum Limit { Cap = 200 } report(Limit.Cap);",
   "report(<number>(200 as unknown));",
@@ -64,6 +66,7 @@ it.each([
   ["export namespace Limits { export const cap = 200; }", "namespaces"],
   ["module Limits { export const cap = 200; }", "namespaces"],
   ["class A { @logged run() {} }", "decorators"],
+  ["class A { tokens = this.cap * 2; constructor(private cap: number) {} }", "before the constructor sets this.cap"],
   ["const = ;", "SyntaxError"],
   ["const a = 2;", "'a' has already been declared"],
 ])("names the problem and the line in %s", (text, message) => {

@@ -3,6 +3,7 @@ import { parse } from "acorn";
 import type { ImportDeclaration, Node, Program } from "acorn";
 import { simple } from "acorn-walk";
 import { transform } from "sucrase";
+import { findEarlyRead } from "./early-read.ts";
 import { toScriptError } from "./syntax-error.ts";
 import type { ScriptError } from "./syntax-error.ts";
 
@@ -47,10 +48,12 @@ export function toScript(text: string): Script | ScriptError {
   let program: Program;
   try {
     source = transform(text, { transforms: ["typescript"], disableESTransforms: true }).code;
-    program = parse(source, { ecmaVersion: "latest", sourceType: "module" });
+    program = parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true });
   } catch (thrown) {
     return toScriptError(thrown);
   }
+  const earlyRead = findEarlyRead(program);
+  if (earlyRead !== undefined) return earlyRead;
   const imports = program.body.flatMap((node) => (node.type === "ImportDeclaration" ? node.specifiers : []));
   const bindings = imports.map((specifier) => {
     const name = getImportedName(specifier);
