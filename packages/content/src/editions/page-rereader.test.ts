@@ -89,7 +89,12 @@ it("only accepts an edit if the rest of the edition stays the same", () => {
   const page = fc.subarray(pieces, { maxLength: 3 });
   const toText = (extra: readonly string[]): string => [ours, ...extra].join("\n\n");
   const describeRest = ({ pages, parts, citations, files, hasDiagrams, contents, outline }: EditionBook) => ({
-    ...{ pages: pages.slice(1), parts, citations, files, hasDiagrams, contents },
+    pages: pages.slice(1),
+    parts,
+    citations,
+    files,
+    hasDiagrams,
+    contents,
     linkTargets: outline.linkTargets,
   });
   let accepted = 0;

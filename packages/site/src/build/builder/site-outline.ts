@@ -20,7 +20,14 @@ export function saveOutline(dir: string, { book, navigation }: SiteOutline): voi
   const { edition, overrides, ringNames, contents, records, outline } = book.edition;
   const { sources, glossary, ledger, editionSources, evidence, staleFigures, engine, changedClaims } = book;
   const outlined: SiteBook = {
-    ...{ sources, glossary, ledger, editionSources, evidence, staleFigures, engine, changedClaims },
+    sources,
+    glossary,
+    ledger,
+    editionSources,
+    evidence,
+    staleFigures,
+    engine,
+    changedClaims,
     lookups: book.lookups,
     questions: book.questions,
     parts: book.parts.map((part) => ({
@@ -32,9 +39,17 @@ export function saveOutline(dir: string, { book, navigation }: SiteOutline): voi
     here: new Map(),
     course: { ...book.course, warnings: [] },
     edition: {
-      ...{ edition, overrides, ringNames, contents, records, outline },
+      edition,
+      overrides,
+      ringNames,
+      contents,
+      records,
+      outline,
       // Only a full build uses these.
-      ...{ files: new Map(), hasDiagrams: false, siteLinks: [], warnings: [] },
+      files: new Map(),
+      hasDiagrams: false,
+      siteLinks: [],
+      warnings: [],
     },
   };
   writeFileSync(join(dir, outlineFile), serialize({ book: outlined, navigation } satisfies SiteOutline));
