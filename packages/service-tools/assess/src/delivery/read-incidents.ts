@@ -58,6 +58,23 @@ const fieldNames = {
   updated: ["laststatuschangeat", "laststatuschangeon", "updatedat", "updatedon", "updated"],
 } as const;
 
+type FieldNames = Readonly<Record<keyof typeof fieldNames, readonly string[]>>;
+
+/** Keeps the names that a file's rows have, so that each row isn't searched for over 200 others. */
+function selectFieldNames(columns: ReadonlySet<string>): FieldNames {
+  const entries = Object.entries(fieldNames).map(([field, paths]) => [
+    field,
+    paths.filter((path) => columns.has(path.split(".")[0]!)),
+  ]);
+  return Object.fromEntries(entries) as FieldNames;
+}
+
+function listColumns(rows: readonly Row[]): ReadonlySet<string> {
+  const columns = new Set<string>();
+  for (const { fields } of rows) for (const key of Object.keys(fields)) columns.add(key);
+  return columns;
+}
+
 const resolvedPattern = /^(?:resolved|closed|completed|done|fixed|postmortem)$/i;
 
 /** Groups records by incident ID. Records with no ID are only merged if they're identical. */
@@ -72,7 +89,7 @@ function groupById(rows: readonly Row[]): readonly (readonly Row[])[] {
   return [...groups.values()];
 }
 
-function readIncident(rows: readonly Row[], readTime: TimeParser): IncidentRecord | RecordProblem {
+function readIncident(rows: readonly Row[], names: FieldNames, readTime: TimeParser): IncidentRecord | RecordProblem {
   const { location } = rows[0]!;
   const parseTimes = (paths: readonly string[]): readonly Timestamp[] | RecordProblem => {
     const times = rows.map(({ fields, location: rowLocation }) =>
@@ -82,10 +99,10 @@ function readIncident(rows: readonly Row[], readTime: TimeParser): IncidentRecor
   };
   const find = (paths: readonly string[]): string | undefined =>
     rows.map(({ fields }) => findTextAt(fields, paths)).find((text) => text !== undefined);
-  const starts = parseTimes(fieldNames.started);
+  const starts = parseTimes(names.started);
   if (isRecordProblem(starts)) return starts;
-  const isResolved = resolvedPattern.test(find(fieldNames.status) ?? "");
-  const ends = parseTimes(isResolved ? [...fieldNames.ended, ...fieldNames.updated] : fieldNames.ended);
+  const isResolved = resolvedPattern.test(find(names.status) ?? "");
+  const ends = parseTimes(isResolved ? [...names.ended, ...names.updated] : names.ended);
   if (isRecordProblem(ends)) return ends;
   if (starts.length === 0) return { location, message: "the incident has no time; name the column `started_at`" };
   const at = Math.min(...starts);
@@ -93,13 +110,13 @@ function readIncident(rows: readonly Row[], readTime: TimeParser): IncidentRecor
   if (endedAt !== undefined && endedAt < at) return { location, message: "the incident ends before it starts" };
   return {
     location,
-    id: find(fieldNames.id),
-    title: find(fieldNames.title),
-    service: find(fieldNames.service),
+    id: find(names.id),
+    title: find(names.title),
+    service: find(names.service),
     at,
     endedAt,
-    causedBy: find(fieldNames.causedBy) ?? /root cause: ([0-9a-z]+)/i.exec(find(fieldNames.text) ?? "")?.[1],
-    fixedBy: find(fieldNames.fixedBy),
+    causedBy: find(names.causedBy) ?? /root cause: ([0-9a-z]+)/i.exec(find(names.text) ?? "")?.[1],
+    fixedBy: find(names.fixedBy),
   };
 }
 
@@ -123,7 +140,7 @@ function accountForColumns(rows: readonly Row[], incidents: readonly IncidentRec
     if (knownColumns.has(key)) return used();
     return !hasEnds && mayHoldEnds(key) ? unresolved("with end times but not named resolved_at") : ignored;
   };
-  return accountFor("incident column", new Set(rows.flatMap(({ fields }) => Object.keys(fields))), classify, String);
+  return accountFor("incident column", listColumns(rows), classify, String);
 }
 
 /** Reads incidents from an issue tracker, a paging service, CDEvents, or a generic table. */
@@ -144,7 +161,8 @@ export function readIncidents(
   const normalized = events.map((row, index) => row ?? rows[index]!);
   const ledger = new Ledger("incident row", normalized);
   const groups = groupById(ledger.keep(normalized, (row) => relevant.has(row), omitted("not about an incident")));
-  const results = groups.map((group) => readIncident(group, readTime));
+  const names = selectFieldNames(listColumns(normalized));
+  const results = groups.map((group) => readIncident(group, names, readTime));
   const problems = results.filter(isRecordProblem);
   for (const [index, [first, ...others]] of groups.entries()) {
     ledger.record(first!, isRecordProblem(results[index]) ? unresolved("invalid") : used());

@@ -20,25 +20,30 @@ export interface UnreadRecord {
   readonly at: Timestamp | undefined;
 }
 
-/** Returns the value at the first path that has one. Paths can be nested, as in "environment.name". */
-function findValueAt(fields: Fields, paths: readonly string[]): string | number | boolean | undefined {
-  for (const path of paths) {
-    let value: unknown = fields;
-    for (const key of path.split(".")) {
-      value = isMap(value) || Array.isArray(value) ? (value as Readonly<Record<string, unknown>>)[key] : undefined;
-    }
-    if (typeof value === "number" || typeof value === "boolean") return value;
-    if (typeof value === "string" && value !== "") return value;
+/** Returns a field's value. The path can be nested, as in "environment.name". */
+function getValueAt(fields: Fields, path: string): unknown {
+  if (!path.includes(".")) return fields[path];
+  let value: unknown = fields;
+  for (const key of path.split(".")) {
+    value = isMap(value) || Array.isArray(value) ? (value as Readonly<Record<string, unknown>>)[key] : undefined;
   }
-  return undefined;
+  return value;
 }
 
-/** Like `findValueAt`, but as a single normalized line with no control characters. */
+/** Returns a scalar as a single normalized line with no control characters, or undefined if that leaves nothing. */
+const toText = (value: string | number | boolean): string | undefined =>
+  toSingleLine(toHalfWidth(String(value)).normalize()) || undefined;
+
+const isPresent = (value: unknown): value is string | number | boolean =>
+  typeof value === "number" || typeof value === "boolean" || (typeof value === "string" && value !== "");
+
+/** Returns the text at the first path that has a value. */
 export function findTextAt(fields: Fields, paths: readonly string[]): string | undefined {
-  const value = findValueAt(fields, paths);
-  const text = value === undefined ? "" : String(value);
-  const normalized = toSingleLine(toHalfWidth(text).normalize());
-  return normalized === "" ? undefined : normalized;
+  for (const path of paths) {
+    const value = getValueAt(fields, path);
+    if (isPresent(value)) return toText(value);
+  }
+  return undefined;
 }
 
 const truthy = new Set(["true", "yes", "y", "1"]);
@@ -60,6 +65,15 @@ export const buildTimeKeys = (stems: string): readonly string[] =>
 const placeholder =
   /^(?:true|false|yes|no|[-–—]|n\/?a|null|nil|none|open|ongoing|unknown|(?:0001|1970)-01-01.*|\d{1,7}(?:\.\d+)?(?: ?[a-z]+)?)$/i;
 
+function findTimeText(fields: Fields, paths: readonly string[]): string | undefined {
+  for (const path of paths) {
+    const value = getValueAt(fields, path);
+    const text = isPresent(value) ? toText(value) : undefined;
+    if (text !== undefined && !placeholder.test(text)) return text;
+  }
+  return undefined;
+}
+
 /**
  * Reads the timestamp at the first path that has one.
  *
@@ -71,9 +85,7 @@ export function findTimestampAt(
   location: FileLocation,
   readTime: TimeParser,
 ): Timestamp | undefined | RecordProblem {
-  const text = paths
-    .map((path) => findTextAt(fields, [path]))
-    .find((candidate) => candidate !== undefined && !placeholder.test(candidate));
+  const text = findTimeText(fields, paths);
   if (text === undefined) return undefined;
   // Some tables have the date and time in separate columns.
   const date = /^\d{1,2}:\d{2}(?::\d{2})?$/.test(text) ? findTextAt(fields, ["date", "day"]) : undefined;
