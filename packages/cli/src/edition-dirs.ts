@@ -1,8 +1,16 @@
 import { isAlias, isScalar, parseDocument } from "yaml";
+import type { Document } from "yaml";
 import { followBases } from "../bin/edition-dirs.mjs";
 
 function parseBase(config: string): string | undefined {
-  const document = parseDocument(config);
+  let document: Document;
+  try {
+    document = parseDocument(config);
+  } catch (error) {
+    // Deep nesting overflows the parser's stack.
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
   const entry = document.get("base", true);
   const node = isAlias(entry) ? entry.resolve(document) : entry;
   const name = isScalar(node) ? node.source : undefined;

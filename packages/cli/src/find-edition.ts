@@ -1,4 +1,5 @@
 /** Decides which handbook a command reads, so that they all agree. */
+import { parseWithinDepth } from "@fieldbook/input";
 import { existsSync, lstatSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseDocument } from "yaml";
@@ -32,7 +33,13 @@ export function parseSource(text: string, namedBy: string, baseDir: string): Sou
 }
 
 function readPointerFile(file: string): Source {
-  const document = parseDocument(readTextFile(file));
+  const text = readTextFile(file);
+  const document = parseWithinDepth(
+    () => parseDocument(text),
+    (_, problem, hint) => {
+      throw new UserError(`${file}: ${problem} ${hint}`);
+    },
+  );
   const edition = document.get("edition");
   const [error] = document.errors;
   if (error !== undefined || typeof edition !== "string" || edition.trim() === "") {

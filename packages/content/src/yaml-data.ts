@@ -1,6 +1,8 @@
-import { readYaml as readAnyYaml } from "@fieldbook/input";
+import { parseWithinDepth, readYaml as readAnyYaml } from "@fieldbook/input";
 import type { Origin } from "@fieldbook/input";
 import * as v from "valibot";
+import { parseDocument } from "yaml";
+import type { Document } from "yaml";
 import { ContentError } from "./content-error.ts";
 import { isIsoDate } from "./date.ts";
 
@@ -33,3 +35,16 @@ export const readYaml = <Schema extends v.GenericSchema>(
   schema: Schema,
   origin: Origin,
 ): v.InferOutput<Schema> => readAnyYaml(text, schema, origin, ContentError);
+
+/**
+ * Parses YAML that may have been written for another tool. Syntax errors are left in the document.
+ *
+ * @throws ContentError if it's nested too deeply
+ */
+export const parseLooseYaml = (text: string, path: string): Document =>
+  parseWithinDepth(
+    () => parseDocument(text, { logLevel: "silent" }),
+    (_, problem, hint) => {
+      throw new ContentError({ path, line: 1 }, problem, hint);
+    },
+  );

@@ -11,6 +11,7 @@
 export { suggestNames } from "./suggest-names.ts";
 export { findLines, findListItemLines, plainDataOf, readYaml, textSchema } from "./read-yaml.ts";
 export type { KeyPath, Origin } from "./read-yaml.ts";
+export { parseWithinDepth } from "./yaml-depth.ts";
 export { accountFor, formatAccount, Ledger, omitted, omitUsed, unresolved, used } from "./input/account.ts";
 export type { Account, Disposition } from "./input/account.ts";
 export { holdsData, identifyContainer, runsScript } from "./input/container-roles.ts";

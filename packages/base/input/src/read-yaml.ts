@@ -3,6 +3,7 @@ import type { FileLocation } from "@fieldbook/kernel";
 import * as v from "valibot";
 import { isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from "yaml";
 import type { Document } from "yaml";
+import { parseWithinDepth } from "./yaml-depth.ts";
 
 /** A non-empty string. */
 export const textSchema = v.pipe(v.string("expected text"), v.trim(), v.nonEmpty("must not be empty"));
@@ -61,11 +62,14 @@ export function readYaml<Schema extends v.GenericSchema>(
   Failure: ErrorClass = FileError,
 ): v.InferOutput<Schema> {
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const toLocation = (line: number): FileLocation => ({ path: origin.path, line: origin.firstLine + line - 1 });
   const fail = (line: number, problem: string, hint: string): never => {
     throw new Failure(toLocation(line), problem, hint);
   };
+  const document = parseWithinDepth(
+    () => parseDocument(text, { lineCounter: lines, prettyErrors: false }),
+    (offset, problem, hint) => fail(lines.linePos(offset).line, problem, hint),
+  );
   const failOnNoBreakSpace = (line: number): void => {
     if (!/^[ -]*[\w-]+:\u00A0/.test(text.split("\n")[line - 1] ?? "")) return;
     fail(line, "There's a no-break space after the colon, as in text from a web page.", "Type an ordinary space.");

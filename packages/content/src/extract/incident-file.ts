@@ -2,7 +2,7 @@
 import { toPrintable, toSingleLine } from "@fieldbook/kernel/printable";
 import type { Code, Nodes, RootContent } from "mdast";
 import { basename, dirname } from "node:path";
-import { parseDocument } from "yaml";
+import { parseLooseYaml } from "../yaml-data.ts";
 import { ContentError } from "../content-error.ts";
 import { removeHiddenText } from "../pages/hidden-text.ts";
 import { readWithinLimits } from "../pages/page-limits.ts";
@@ -120,7 +120,7 @@ function readTitle(nodes: readonly RootContent[], sections: readonly unknown[], 
     matchSectionTitle(toText(node))?.match !== "exact";
   const heading = nodes.find(isTitle);
   const frontMatter = frontMatterPattern.exec(text)?.[1] ?? "";
-  const title: unknown = heading === undefined ? parseDocument(frontMatter).get("title") : toText(heading);
+  const title: unknown = heading === undefined ? parseLooseYaml(frontMatter, path).get("title") : toText(heading);
   return toSingleLine(typeof title === "string" ? title : "") || toSingleLine(basename(path));
 }
 

@@ -1,7 +1,7 @@
 /** Applies the lists of files that MkDocs and Jekyll don't publish. */
 import { posix } from "node:path";
-import { isMap, isNode, parseDocument } from "yaml";
-import type { Document } from "yaml";
+import { isMap, isNode } from "yaml";
+import { parseLooseYaml } from "../yaml-data.ts";
 import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { jekyllRules, mkdocsRules } from "./exclusion-rules.ts";
@@ -33,7 +33,7 @@ function readValues(
   seen: readonly string[] = [],
 ): readonly unknown[] {
   const text = dir.read(config);
-  const document: Document = parseDocument(text, { logLevel: "silent" });
+  const document = parseLooseYaml(text, dir.resolvePath(config));
   if (document.errors.length > 0 && new RegExp(`(?:^|[{,])\\W*${hidingKey}\\W*:`, "m").test(text)) {
     const location = { path: dir.resolvePath(config), line: document.errors[0]!.linePos?.[0].line ?? 1 };
     const problem = `This isn't valid YAML, so there's no way to tell which pages ${hidingKey} keeps private.`;

@@ -1,5 +1,6 @@
-import { isMap, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
+import { isMap, isPair, isScalar, isSeq, visit } from "yaml";
 import type { Document } from "yaml";
+import { parseLooseYaml } from "../yaml-data.ts";
 import { frontMatterKeys, readFrontMatter } from "../parse/front-matter.ts";
 import type { FrontMatter } from "../parse/front-matter.ts";
 import type { PageSource } from "./page-source.ts";
@@ -85,10 +86,10 @@ function toShownText(value: string, source: PageSource): string {
 export function splitPage(original: string, source: PageSource, directoryOwner?: string): SplitPage {
   const text = original.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const [block = "", written = ""] = /^---[ \t]*\n([^]*?)^---[ \t]*$/my.exec(text) ?? [];
-  const parsed = parseDocument(written, { logLevel: "silent" });
+  const parsed = parseLooseYaml(written, source.path);
   const hasFrontMatter = isFrontMatter(parsed);
   const yaml = hasFrontMatter && parsed.errors.length > 0 ? repairYaml(written, source) : written;
-  const document = yaml === written ? parsed : parseDocument(yaml, { logLevel: "silent" });
+  const document = yaml === written ? parsed : parseLooseYaml(yaml, source.path);
   if (hasFrontMatter && document.errors.length > 0)
     source.warn(2, "The front matter isn't valid YAML, so some of it may be ignored.", "Check its indentation.");
   const get = (key: string): unknown => (isMap(document.contents) ? document.get(key) : undefined);

@@ -44,13 +44,13 @@ function flatten(value: unknown, keys: readonly string[]): readonly Setting[] {
 }
 
 function parseData(matter: string): unknown {
-  const document = parseDocument(matter, { logLevel: "silent", merge: true });
   try {
+    const document = parseDocument(matter, { logLevel: "silent", merge: true });
     const data: unknown = document.errors.length === 0 ? document.toJS() : undefined;
     return isRecord(data) && !Array.isArray(data) ? data : parseToml(matter);
   } catch (error) {
-    // The YAML library throws a ReferenceError for an unknown alias.
-    if (error instanceof TomlError || error instanceof ReferenceError) return undefined;
+    // The YAML library throws a ReferenceError for an unknown alias, and deep nesting overflows its stack.
+    if (error instanceof TomlError || error instanceof ReferenceError || error instanceof RangeError) return undefined;
     throw error;
   }
 }

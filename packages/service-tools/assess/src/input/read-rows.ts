@@ -35,6 +35,9 @@ function normalizeKeys(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [normalizeKey(key), normalizeKeys(inner)]));
 }
 
+/** Objects and arrays inside a record. The readers are recursive, so far more would overflow the stack. */
+const maxDepth = 200;
+
 interface JsonChunk {
   readonly text: string;
   readonly line: number;
@@ -44,7 +47,7 @@ interface JsonChunk {
  * Splits JSON Lines, an array, or concatenated arrays into objects with line numbers.
  *
  * @param inList Whether the text starts inside an array. If so, parsing stops at the end of that array.
- * @throws FileError if there's text between objects or the last one is incomplete.
+ * @throws FileError if there's text between objects, or if one is incomplete or nested too deeply.
  */
 function splitJson(text: string, { path, line: firstLine }: FileLocation, inList = false): readonly JsonChunk[] {
   const chunks: JsonChunk[] = [];
@@ -59,10 +62,11 @@ function splitJson(text: string, { path, line: firstLine }: FileLocation, inList
     if (quoted) {
       if (char === "\\") index += 1;
       else if (char === '"') quoted = false;
-    } else if (char === "{") {
+    } else if (char === "{" || (char === "[" && depth > 0)) {
       if (depth === 0) [start, startLine] = [index, line];
       depth += 1;
-    } else if (char === "}" && depth > 0) {
+      if (depth > maxDepth) rejectDepth({ path, line });
+    } else if ((char === "}" || char === "]") && depth > 0) {
       depth -= 1;
       if (depth === 0) chunks.push({ text: text.slice(start, index + 1), line: startLine });
     } else if (depth > 0) quoted = char === '"';
@@ -79,6 +83,11 @@ function reject(location: FileLocation): never {
     "This isn't a complete JSON object.",
     "Use one record per line, or an array of records, with no comments or trailing commas.",
   );
+}
+
+function rejectDepth(location: FileLocation): never {
+  const problem = `The JSON is nested too deeply: the limit is ${maxDepth} levels.`;
+  throw new FileError(location, problem, "Export only the records' own fields.");
 }
 
 function parseChunk({ text, line }: JsonChunk, path: string): unknown {

@@ -1,5 +1,5 @@
 import { toSingleLine } from "@fieldbook/kernel/printable";
-import { plainDataOf } from "@fieldbook/input";
+import { parseWithinDepth, plainDataOf } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import { isNode, LineCounter, parseAllDocuments, Scalar } from "yaml";
@@ -54,7 +54,12 @@ export function readDocuments(text: string, path: string): readonly YamlDocument
   const lines = new LineCounter();
   // A Helm template can happen to be valid YAML, and the parser would log a warning for every placeholder.
   const options = { lineCounter: lines, prettyErrors: false, logLevel: "error", customTags: composeTags } as const;
-  const documents = parseAllDocuments(text, options) as readonly Document[];
+  const documents = parseWithinDepth(
+    () => parseAllDocuments(text, options) as readonly Document[],
+    (offset, problem, hint) => {
+      throw new FileError({ path, line: lines.linePos(offset).line }, problem, hint);
+    },
+  );
   return documents.flatMap((document) => {
     const [error] = document.errors;
     if (error !== undefined) {

@@ -2,6 +2,7 @@ import type { BudgetAlert, Indicator, ServiceObjective, TimeSlices } from "@fiel
 import { countsIn, shareAbove, summed, windowMark, workbookAlerts } from "@fieldbook/slo";
 import type { Entry } from "./entry.ts";
 import { namedSeries } from "./named-series.ts";
+import { requireQuery } from "./query-depth.ts";
 import { readQuery } from "./read-query.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -156,7 +157,7 @@ function parseIndicator(indicator: Entry, objective: Entry, lookup: ObjectLookup
     return objective.reject("A threshold needs op: and value:.", "Add op: lte and value: 0.5, for example.");
   }
   readQuery(query);
-  const errorRate = `avg_over_time(((${query.requireText()}) ${opposite} bool ${value})[${windowMark}:1m])`;
+  const errorRate = `avg_over_time(((${requireQuery(query)}) ${opposite} bool ${value})[${windowMark}:1m])`;
   return { badShare: errorRate, events: undefined, silenceIsGood: false };
 }
 

@@ -1,6 +1,7 @@
 import type { Labels, Rule, RuleGroup } from "@fieldbook/slo";
 import { asData, asList, readDocuments } from "../input/yaml-documents.ts";
 import { Entry } from "./entry.ts";
+import { requireQuery } from "./query-depth.ts";
 import type { TextFile } from "../input/text-file.ts";
 
 const minute = 60_000;
@@ -12,7 +13,7 @@ function readDurationMs(entry: Entry): number {
 }
 
 function readRule(rule: Entry, groupLabels: Labels): Rule {
-  const common = { query: rule.at("expr").requireText(), labels: { ...groupLabels, ...rule.at("labels").labels() } };
+  const common = { query: requireQuery(rule.at("expr")), labels: { ...groupLabels, ...rule.at("labels").labels() } };
   if (!rule.at("alert").exists) return { kind: "record", name: rule.at("record").requireText(), ...common };
   return {
     kind: "alert",

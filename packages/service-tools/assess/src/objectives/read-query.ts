@@ -1,5 +1,6 @@
 import { countsIn, QueryError, windowQuery } from "@fieldbook/slo";
 import type { Entry } from "./entry.ts";
+import { requireQuery } from "./query-depth.ts";
 
 /** A windowed query as written, and with `increase` in place of `rate`. */
 export interface WindowQuery {
@@ -14,7 +15,7 @@ export interface WindowQuery {
  * @throws FileError with the query's line.
  */
 export function readQuery(entry: Entry, wrapper: Parameters<typeof windowQuery>[1] = "increase"): WindowQuery {
-  const text = entry.requireText();
+  const text = requireQuery(entry);
   try {
     const rate = windowQuery(text, wrapper);
     return { rate, count: countsIn(rate) };

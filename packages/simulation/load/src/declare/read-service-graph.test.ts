@@ -222,7 +222,8 @@ describe("a malicious file fails fast:", () => {
 
   it("deeply nested brackets", () => {
     expect(listProblems("[".repeat(50_000)).length).toBeGreaterThan(0);
-    expect(listProblems(`${"[".repeat(300)}${"]".repeat(300)}`).join("")).toContain("nested too deeply");
+    for (const depth of [300, 20_000])
+      expect(listProblems("[".repeat(depth) + "]".repeat(depth)).join("")).toContain("too deeply: the limit is 60");
   });
 
   it("a very long file", () => {

@@ -46,6 +46,8 @@ export interface YamlProblem {
 /** Limits far beyond any handwritten graph, to stop accidental or malicious input. */
 const limits = { characters: 1_000_000, nodes: 100_000, depth: 60 } as const;
 
+const tooDeep = [`The file is nested too deeply: the limit is ${limits.depth} levels.`, "Use fewer levels."] as const;
+
 export interface ParsedYaml {
   readonly tree: YamlNode;
   /** Errors that still leave a usable tree, such as duplicate keys. */
@@ -72,12 +74,15 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   } catch (error) {
     // The parser is recursive, so deeply nested brackets overflow the stack.
     if (!(error instanceof RangeError)) throw error;
-    return [{ at: start, message: "The file is nested too deeply.", hint: "Use fewer levels." }];
+    return [{ at: start, message: tooDeep[0], hint: tooDeep[1] }];
   }
   const toPosition = (offset: number): Position => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
+  // The parser reports its own stack overflow at several levels.
+  const overflow = document.errors.find(({ code }) => code === "RESOURCE_EXHAUSTION");
+  if (overflow !== undefined) return [{ at: toPosition(overflow.pos[0]), message: tooDeep[0], hint: tooDeep[1] }];
   if (document.errors.length > 0) {
     return document.errors.map(({ code, message, pos }) => explainSyntax(code, message, toPosition(pos[0])));
   }
@@ -140,7 +145,7 @@ class TreeBuilder {
       const message = `The file has more than ${limits.nodes} values after expanding aliases.`;
       return this.#reject(at, message, "Use fewer nested anchors.");
     }
-    if (depth > limits.depth) return this.#reject(at, "The file is nested too deeply.", "Use fewer levels.");
+    if (depth > limits.depth) return this.#reject(at, ...tooDeep);
     if (node === null) return { kind: "nothing", at };
     if (isAlias(node)) return this.#resolveAlias(node, at, depth);
     if (node.tag !== undefined && !node.tag.startsWith("tag:yaml.org,2002:")) {

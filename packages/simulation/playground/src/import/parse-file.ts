@@ -1,3 +1,4 @@
+import { parseWithinDepth } from "@fieldbook/input";
 import { parseAllDocuments } from "yaml";
 import type { Fields } from "./draft.ts";
 import { asFields, ImportError } from "./draft.ts";
@@ -30,7 +31,13 @@ function parseJsonLines(text: string): unknown[] | undefined {
 
 function parseYaml(text: string): unknown[] {
   if (text.length > maxYamlLength) throw new ImportError("A YAML file can be at most 1 MB. Export traces as JSON.");
-  return parseAllDocuments(text, { merge: true, logLevel: "silent" }).map((parsed): unknown => {
+  const documents = parseWithinDepth(
+    () => parseAllDocuments(text, { merge: true, logLevel: "silent" }),
+    (_, problem, hint) => {
+      throw new ImportError(`${problem} ${hint}`);
+    },
+  );
+  return documents.map((parsed): unknown => {
     const [error] = parsed.errors;
     if (error !== undefined) {
       throw new ImportError(`It isn't valid YAML. ${error.message.split("\n")[0]!.replace(/:$/, "")}. Fix that line.`);
