@@ -1,5 +1,5 @@
 /** Results are stored in one file per group, so that a command only loads the groups it needs. */
-export type ResultGroup = "book" | "text" | "html" | "pages" | "scripts" | "history";
+export type ResultGroup = "book" | "text" | "html" | "pages" | "scripts" | "history" | "incidents";
 
 /** Keeps results from one build to the next. */
 export interface ResultStore {

@@ -1,9 +1,11 @@
 // The process that publishes a server's edits. It only holds the site's outline, and only writes to a spare copy.
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
+import { useResultStore } from "@fieldbook/content/browser";
 import { bundlePageScripts } from "../bundles/bundle-scripts.ts";
 import type { Edit } from "./find-edits.ts";
 import { linkSite } from "./link-site.ts";
+import { openIncidentResults } from "./previous-build.ts";
 import type { EditResult } from "./protocol.ts";
 import { SiteEditor } from "./site-editor.ts";
 import { loadOutline } from "./site-outline.ts";
@@ -12,6 +14,7 @@ const [, , siteDir = "", spareDir = ""] = process.argv;
 
 async function openEditor(): Promise<SiteEditor> {
   linkSite(siteDir, spareDir);
+  useResultStore(openIncidentResults(spareDir));
   const [outline, scripts] = await Promise.all([loadOutline(siteDir), bundlePageScripts()]);
   return new SiteEditor(outline, { scripts });
 }

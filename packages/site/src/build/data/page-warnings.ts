@@ -2,7 +2,7 @@ import { ContentError, listRemovedAnswerPages } from "@fieldbook/content";
 import type { Chapter, SiteLink } from "@fieldbook/content";
 import { listPageGroups } from "../pages/all-pages.ts";
 import { findCueProblem } from "../sections/cues.ts";
-import { getIncidentRuns } from "../sections/incident-section.ts";
+import { findIncidentProblem } from "../sections/incident-section.ts";
 import { listLeadersProblems } from "./leader-checks.ts";
 import { readMeeting } from "./meeting.ts";
 import { mergedPageIds } from "./merged-pages.ts";
@@ -36,10 +36,9 @@ function checkSiteLinks(book: SiteBook, links: readonly SiteLink[]): readonly Co
 }
 
 function checkSimulations({ blocks }: Chapter): readonly ContentError[] {
-  return blocks.flatMap((block) => {
-    const runs = block.kind === "paragraph" && block.content.type === "incident" && getIncidentRuns(block.content);
-    return runs instanceof ContentError ? [runs] : [];
-  });
+  return blocks.flatMap((block) =>
+    block.kind === "paragraph" && block.content.type === "incident" ? (findIncidentProblem(block.content) ?? []) : [],
+  );
 }
 
 /** Lists the problems in these pages that only the site's build can find. */
