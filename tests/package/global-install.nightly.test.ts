@@ -47,9 +47,9 @@ it("creates an edition that installs the same package, after the tarball is gone
   expect(listFiles(join(home, "ours/node_modules/fieldbook"))).toEqual(listFiles(installed));
 });
 
-it("says what to do if npm can't pack it", { timeout: 120_000 }, async () => {
-  const output = await run('PATH="$HOME/.local/bin:$HOME/node" fieldbook edition new "no npm/ours"');
-  expect(output).toMatch(/run fieldbook open 'no npm\/ours'\n.*npm couldn't pack.*--package/);
+it("says what to do if tar is missing", { timeout: 120_000 }, async () => {
+  const output = await run('PATH="$HOME/.local/bin:$HOME/node" fieldbook edition new "no tar/ours"');
+  expect(output).toMatch(/run fieldbook open 'no tar\/ours'\n.*couldn't be packed.*--package/);
 });
 
 it("says where the sample files are, and copies them as the manual does", { timeout: 120_000 }, async () => {

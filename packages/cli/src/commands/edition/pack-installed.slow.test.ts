@@ -11,11 +11,13 @@ writeTempFile("installed/package.json", '{ "name": "fieldbook", "version": "1.2.
 // pnpm installs identical files this way.
 linkSync(writeTempFile("installed/lib/a.js", "same"), join(installed, "lib/b.js"));
 writeTempFile("installed/lab/.venv/bin/python", "");
+writeTempFile("installed/fieldbook-1.2.3.tgz", "");
 
-it("packs hard links as ordinary files, and leaves out the lab's downloads", () => {
+it("packs hard links as ordinary files, and leaves out the lab's downloads and old archives", () => {
   const tarball = join(dir, packInstalled(installed, dir));
   const listing = execFileSync("tar", ["-tvzf", tarball], { encoding: "utf8" }).trim().split("\n");
-  expect(listing.map((line) => `${line[0]} ${line.split(" ").at(-1)}`).toSorted()).toEqual([
+  const files = listing.filter((line) => !line.startsWith("d"));
+  expect(files.map((line) => `${line[0]} ${line.split(" ").at(-1)}`).toSorted()).toEqual([
     "- package/lib/a.js",
     "- package/lib/b.js",
     "- package/package.json",
@@ -47,5 +49,5 @@ it("packs a read-only install, and deletes only its own temporary files", () => 
 it("reports an unusable temporary directory as the user's problem", () => {
   vi.stubEnv("TMPDIR", join(dir, "missing"));
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(() => packInstalled(installed, dir)).toThrow(/^npm couldn't pack this copy \(ENOENT.*missing/);
+  expect(() => packInstalled(installed, dir)).toThrow(/^this copy couldn't be packed \(ENOENT.*missing/);
 });

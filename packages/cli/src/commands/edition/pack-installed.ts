@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { UserError } from "../../terminal.ts";
 
 /** Running the probe lab inside the package leaves these directories behind. */
@@ -18,23 +19,29 @@ function copyPackageFiles(from: string, to: string): void {
 }
 
 function packCopy(installedDir: string, destination: string, workDir: string): string {
-  // pnpm installs identical files as hard links, which npm packs but doesn't unpack.
+  // pnpm installs identical files as hard links, which tar packs but npm doesn't unpack.
   const copy = join(workDir, "package");
   copyPackageFiles(installedDir, copy);
-  const flags = ["--offline", "--ignore-scripts", "--loglevel=error", "--no-json", "--no-dry-run"];
-  const paths = ["--cache", join(workDir, "cache"), "--pack-destination", resolve(destination)];
-  const { status, stdout, stderr, error } = spawnSync("npm", ["pack", ...flags, ...paths], {
-    cwd: copy,
+  // A package that was linked from its build directory has its own archives beside it.
+  for (const name of readdirSync(copy)) if (/\.(?:tgz|tar\.gz)$/.test(name)) rmSync(join(copy, name));
+  // `npm pack` takes several times as long, to select files that it already selected and to compress them hardest.
+  const { status, stderr, error } = spawnSync("tar", ["--numeric-owner", "-cf", "package.tar", "package"], {
+    cwd: workDir,
+    // Otherwise, macOS adds a ._ file for each file that has extended attributes.
+    env: { ...process.env, COPYFILE_DISABLE: "1", TAR_OPTIONS: "" },
     encoding: "utf8",
   });
   if (status !== 0) throw error ?? new Error(stderr.split("\n")[0]);
-  return stdout.trim();
+  const { name, version } = JSON.parse(readFileSync(join(copy, "package.json"), "utf8")) as Record<string, string>;
+  const file = `${name}-${version}.tgz`;
+  writeFileSync(join(destination, file), gzipSync(readFileSync(join(workDir, "package.tar")), { level: 4 }));
+  return file;
 }
 
 /**
  * Packs an installed package into a tarball, offline, and returns the tarball's file name.
  *
- * @throws UserError if the package can't be copied to a temporary directory, or if npm is missing or fails
+ * @throws UserError if the package can't be copied to a temporary directory, or if tar is missing or fails
  */
 export function packInstalled(installedDir: string, destination: string): string {
   let workDir: string | undefined;
@@ -42,7 +49,7 @@ export function packInstalled(installedDir: string, destination: string): string
     workDir = mkdtempSync(join(tmpdir(), "fieldbook-pack-"));
     return packCopy(installedDir, destination, workDir);
   } catch (error) {
-    throw new UserError(`npm couldn't pack this copy (${(error as Error).message})`);
+    throw new UserError(`this copy couldn't be packed (${(error as Error).message})`);
   } finally {
     if (workDir !== undefined) rmSync(workDir, { recursive: true, force: true });
   }
