@@ -1,24 +1,17 @@
 import type { Nodes, RootContent } from "mdast";
 import { ContentError } from "../content-error.ts";
 import type { HtmlElement } from "../parse/markdown.ts";
-import type { SourceLocation } from "../content-error.ts";
 import { reuse } from "../reuse.ts";
 import { Advisory } from "./advisory.ts";
-
-interface WarningGroup {
-  readonly key: string;
-  readonly problem: string;
-  readonly locations: readonly SourceLocation[];
-}
-
-const groups = new WeakMap<ContentError, WarningGroup>();
+import { indexWarnings } from "./warning-index.ts";
 
 const maxWarningsPerGroup = 3;
+const maxNamedPlaces = 5;
 
 /** Names the other places that share a warning. */
-export function describeRest(places: readonly string[]): string {
-  const more = places.length > 5 ? `, and ${places.length - 5} more` : "";
-  return places.length === 0 ? "" : ` The same goes for ${places.slice(0, 5).join(", ")}${more}.`;
+export function describeRest(places: readonly string[], count = places.length): string {
+  const more = count > maxNamedPlaces ? `, and ${count - maxNamedPlaces} more` : "";
+  return count === 0 ? "" : ` The same goes for ${places.slice(0, maxNamedPlaces).join(", ")}${more}.`;
 }
 
 /** A recorded call to one of the warning methods, which `reuse` can replay. */
@@ -56,26 +49,30 @@ export class PageSource {
   /** Reports a problem that a whole collection can have, once per page. After a few pages, one warning covers the rest. */
   warnGrouped(line: number, problem: string, hint: string, { key = problem, isAdvisory = false } = {}): void {
     this.#calls.push(["warnGrouped", [line, problem, hint, { key, isAdvisory }]]);
-    const earlier = this.#warnings.filter(
-      (warning) => groups.get(warning)?.key === key && warning instanceof Advisory === isAdvisory,
-    );
-    const last = earlier.length === 0 ? undefined : groups.get(earlier.at(-1)!);
-    if (last?.locations.at(-1)?.path === this.path) return;
-    const shared = earlier.length < maxWarningsPerGroup ? undefined : last;
-    const locations = [...(shared?.locations ?? []), { path: this.path, line }];
-    const group = { key, problem: shared?.problem ?? problem, locations };
-    const rest = describeRest(locations.slice(1).map((other) => `${other.path}:${other.line}`));
-    const warning = new (isAdvisory ? Advisory : ContentError)(locations[0]!, group.problem + rest, hint);
-    groups.set(warning, group);
-    if (shared === undefined) this.#warnings.push(warning);
-    else this.#warnings[this.#warnings.indexOf(earlier.at(-1)!)] = warning;
+    const { groups, grouped } = indexWarnings(this.#warnings);
+    const name = `${isAdvisory} ${key}`;
+    const last = groups.get(name);
+    if (last?.lastPath === this.path) return;
+    const { path } = this;
+    const fresh = { problem, first: { path, line }, others: [], otherCount: 0, position: this.#warnings.length };
+    const group =
+      last === undefined || last.warningCount < maxWarningsPerGroup
+        ? { ...fresh, warningCount: (last?.warningCount ?? 0) + 1 }
+        : {
+            ...last,
+            others: [...last.others, `${path}:${line}`].slice(0, maxNamedPlaces),
+            otherCount: last.otherCount + 1,
+          };
+    groups.set(name, { ...group, lastPath: path });
+    const text = group.problem + describeRest(group.others, group.otherCount);
+    const warning = new (isAdvisory ? Advisory : ContentError)(group.first, text, hint);
+    grouped.add(warning);
+    this.#warnings[group.position] = warning;
   }
 
   /** Returns the lines that already have their own warning. */
   listWarnedLines(): Set<number> {
-    return new Set(
-      this.#warnings.filter((warning) => warning.path === this.path && !groups.has(warning)).map(({ line }) => line),
-    );
+    return new Set(indexWarnings(this.#warnings).lines.get(this.path));
   }
 
   /** Runs a step, or returns its stored result and replays its warnings. Warnings from `attempt` aren't recorded. */
