@@ -65,6 +65,8 @@ interface Selection {
   readonly isCore: boolean;
 }
 
+const isBook = (kind: Kind): boolean => kind === "pdf" || kind === "epub" || kind === "html";
+
 const hasShortBook = (kind: Kind): boolean => kind === "pdf" || kind === "epub";
 
 const createCoreOption = (kind: Kind): Option =>
@@ -73,11 +75,11 @@ const createCoreOption = (kind: Kind): Option =>
 /** Only the book formats take `--lens`. The others always cover one fixed lens or all of them. */
 function createLensOption(kind: Kind): Option {
   const option = new Option("--lens <lens>", `include text for one audience: ${lenses.join(", ")} (default: all)`);
-  return kind === "pdf" || kind === "epub" || kind === "html" ? option : option.hideHelp();
+  return isBook(kind) ? option : option.hideHelp();
 }
 
 function assertSelection(kind: Kind, { lens, isCore }: Selection): void {
-  if (lens !== undefined && kind !== "pdf" && kind !== "epub" && kind !== "html") {
+  if (lens !== undefined && !isBook(kind)) {
     throw new UserError(`--lens works with pdf, epub, and html, not with ${kind}.`);
   }
   if (isCore && !hasShortBook(kind)) throw new UserError(`--core works with pdf and epub, not with ${kind}.`);
@@ -107,7 +109,7 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
     return writeFile(output, await withFreshBuild(edition, offlineZip), force);
   }
   if ((kind === "pdf" || kind === "summary") && whyNoChromium !== undefined) throw new UserError(`${whyNoChromium}.`);
-  const book = await readBook(edition);
+  const book = await readBook(edition, kind);
   switch (kind) {
     case "pdf":
       return writeFile(output, await (isCore ? shortBookPdf(book, siteUrl) : bookPdf(book, lens)), force);
@@ -123,7 +125,7 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
   }
 }
 
-async function readBook(edition: string | undefined) {
+async function readBook(edition: string | undefined, kind: Kind) {
   (await import("@fieldbook/site/static")).useShippedResults();
-  return (await loadPublish()).readSiteBook(edition ?? "");
+  return (await loadPublish()).readSiteBook(edition ?? "", { isChaptersOnly: isBook(kind) });
 }

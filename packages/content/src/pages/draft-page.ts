@@ -76,6 +76,8 @@ export class PageReader {
   readonly tests = new Map<string, RunbookTest>();
   /** The paths, for messages, of the edition's files that pages include. */
   readonly included = new Set<string>();
+  /** The paths, for messages, of the pages that are read as if they only had front matter. */
+  readonly skippedBodies = new Set<string>();
   hasDiagrams = false;
   owners: DirectoryOwners = new Map();
   /** The `company` and `owner` of this edition and its bases. */
@@ -157,7 +159,9 @@ export class PageReader {
   #parse(dir: EditionDir, file: string, chapterId: string, vocabulary: Vocabulary) {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = this.unpublished.findStandIn(dir, file) ?? dir.readToHash(file);
-    const { frontMatter, facts, body } = splitPage(original, source, findDirectoryOwner(this.owners, file));
+    const { frontMatter, facts, body: written } = splitPage(original, source, findDirectoryOwner(this.owners, file));
+    const isSkipped = this.skippedBodies.has(source.path);
+    const body = isSkipped ? "" : written;
     const visible = readWithinLimits(body, source.path, () => removeHiddenText(body));
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
     const { text, lines } = translateDialects(visible.text, source, visible.lines);
@@ -176,7 +180,7 @@ export class PageReader {
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
     this.hasDiagrams ||= hasDiagrams;
     markFullSizeImages(tree);
-    const test = readRunbookTest(dir, file, original, this.#bookDir);
+    const test = isSkipped ? undefined : readRunbookTest(dir, file, original, this.#bookDir);
     if (test !== undefined) {
       this.tests.set(source.path, test);
       rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));

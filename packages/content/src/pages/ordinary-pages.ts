@@ -136,6 +136,16 @@ interface Context {
   readonly ledger: Ledger;
   readonly chapters: readonly Chapter[];
   readonly published: PublishedIds | undefined;
+  readonly onlyPages?: ReadonlySet<string> | undefined;
+}
+
+/** A tested chapter or answer shows its incident's title, so that page is read too. */
+function skipOtherBodies(paths: ReadonlyMap<string, string>, { reader, onlyPages }: Context): void {
+  if (onlyPages === undefined) return;
+  const incidents = new Set(
+    [...reader.tests.values()].map((test) => (test.state === "passed" ? test.incident.pagePath : undefined)),
+  );
+  for (const [id, path] of paths) if (!onlyPages.has(id) && !incidents.has(path)) reader.skippedBodies.add(path);
 }
 
 /** @throws ContentError with the problems of every page that can't be built */
@@ -170,6 +180,7 @@ export function readOrdinaryPages(
   const ids = assignIds(files, histories, context);
   // A later edition can hide a chapter that its base added.
   for (const id of reader.pages.keys()) if (!byFile.has(`pages/${id}.md`)) reader.pages.delete(id);
+  skipOtherBodies(new Map([...ids].map(([file, id]) => [id, files.get(file)!.resolvePath(file)])), context);
   const errors: ContentError[] = [];
   const pages = pageFiles.flatMap((file) => {
     const [dir, id] = [files.get(file)!, ids.get(file)!];

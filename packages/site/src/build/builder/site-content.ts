@@ -23,7 +23,7 @@ export interface SiteContent {
 export async function readBookForBuild(published?: PublishedIds): Promise<SiteBook> {
   readSiteLanguage(process.env);
   readRepositoryUrl(process.env);
-  return readSiteBook(undefined, published);
+  return readSiteBook(undefined, { published });
 }
 
 /** @param beforeEdit The content before an edit that left every outline alone. */

@@ -1,6 +1,7 @@
 import { bookDir, evidenceDir } from "@fieldbook/book/dir";
 import {
   assembleBook,
+  assembleChapters,
   resolveChapterId,
   ContentError,
   numberHere,
@@ -99,6 +100,12 @@ export const getRingName = ({ edition }: Pick<SiteBook, "edition">, ring: Ring):
 
 export const getBookTitle = ({ edition }: Pick<SiteBook, "edition">): string => edition?.edition.title ?? "Fieldbook";
 
+interface ReadOptions {
+  readonly published?: PublishedIds | undefined;
+  /** For a format that leaves out an edition's ordinary pages. They may be empty in the result. */
+  readonly isChaptersOnly?: boolean;
+}
+
 /**
  * Loads the handbook or an edition, with its claims and evidence.
  *
@@ -107,13 +114,14 @@ export const getBookTitle = ({ edition }: Pick<SiteBook, "edition">): string => 
  */
 export async function readSiteBook(
   editionDir = process.env["FIELDBOOK_EDITION"],
-  published?: PublishedIds,
+  { published, isChaptersOnly = false }: ReadOptions = {},
 ): Promise<SiteBook> {
   useShippedResults();
   // An invalid claim throws at import time, so import dynamically to let callers catch the error.
   const { claims } = await import("@fieldbook/book");
-  const edition =
-    editionDir === undefined || editionDir === "" ? undefined : readEditionBook(editionDir, claims, published);
+  const readEdition = (dir: string): EditionBook =>
+    isChaptersOnly ? assembleChapters(dir, { bookDir, claims, published }) : readEditionBook(dir, claims, published);
+  const edition = editionDir === undefined || editionDir === "" ? undefined : readEdition(editionDir);
   const book = edition ?? assembleBook(bookDir, claims);
   const course = readCourse(book, edition);
   const engine = engineIdentity();
