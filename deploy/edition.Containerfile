@@ -21,4 +21,4 @@ USER node
 VOLUME /var/lib/fieldbook
 EXPOSE 4321
 HEALTHCHECK CMD node -e "fetch('http://127.0.0.1:4321/readyz').then((response) => process.exit(response.ok ? 0 : 1), () => process.exit(1))"
-CMD ["node", "--max-semi-space-size=8", "--max-old-space-size=256", "node_modules/.bin/fieldbook", "serve", "site", "--host", "0.0.0.0"]
+CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--max-old-space-size=4096", "node_modules/.bin/fieldbook", "serve", "site", "--host", "0.0.0.0"]

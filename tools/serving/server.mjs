@@ -9,10 +9,10 @@ export const serverProgram = repoPath("packages", "server", "src", "main.ts");
 export const onRequestProgram = repoPath("tools", "serving", "serve-on-request.ts");
 
 /**
- * Limits the server's heap. Its live set is about 30 MB, but by default V8 lets garbage grow to ten times that. These flags
- * override NODE_OPTIONS, so a very large deployment has to change them where it starts the server.
+ * Keeps the server's heap close to its live set, which is about 30 MB for the handbook. By default, V8 lets garbage grow
+ * to ten times that. The limit leaves room for the largest edition.
  */
-export const serverFlags = ["--max-semi-space-size=8", "--max-old-space-size=256"];
+export const serverFlags = ["--max-semi-space-size=8", "--heap-growing-percent=30", "--max-old-space-size=4096"];
 
 /** Caches compiled code, so later starts skip the TypeScript stripper. They're faster and use 20 MB less. */
 export const compileCache = repoPath("node_modules", ".cache", "fieldbook-compiled");

@@ -10,6 +10,7 @@ import type { Vocabulary } from "../parse/inline.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";
 import { Advisory } from "./advisory.ts";
 import type { PageReader } from "./draft-page.ts";
+import { assertEditionFits } from "./edition-limits.ts";
 import { findOwningIncident } from "./incident-dirs.ts";
 import { describeLimit, sizeLimits } from "./page-files.ts";
 import { PageSource } from "./page-source.ts";
@@ -156,6 +157,7 @@ export function readOrdinaryPages(
   const { reader, vocabulary, chapters } = context;
   const files = listFiles(layers, reader);
   const pageFiles = [...files.keys()].filter((file) => !isSummary(file)).toSorted();
+  assertEditionFits(pageFiles.map((file) => [file, files.get(file)!]));
   const known = new Set([...pageFiles, ...layers.flatMap(({ listed }) => [...listed])]);
   const published = new Set([...pageFiles, ...chapters.map(({ id }) => `pages/${id}.md`)]);
   const drafts = new Set([...reader.unpublished.files].filter((file) => !published.has(file)));

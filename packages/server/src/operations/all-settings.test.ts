@@ -81,7 +81,7 @@ describe("the settings", () => {
   it("use the same V8 and allocator flags in every deployment", () => {
     const [memory] = /"--max-semi.*"/.exec(read("tools/serving/server.mjs")) ?? [];
     const flags = (memory ?? "").replaceAll(/[",]/g, "");
-    expect(flags).toMatch(/^--max-semi-space-size=\d+ --max-old-space-size=\d+$/);
+    expect(flags).toMatch(/^--max-semi-space-size=\d+ --heap-growing-percent=\d+ --max-old-space-size=\d+$/);
     expect(read("deploy/fieldbook.service")).toContain(` node ${flags} /`);
     expect(read("tools/serving/server.mjs")).toContain('MALLOC_ARENA_MAX: "1"');
     for (const file of ["fieldbook.service", "Containerfile", "edition.Containerfile"]) {

@@ -11,7 +11,9 @@ export class EditorProcess {
 
   /** @param spareDir A path that doesn't exist yet. The process copies the site there, and applies edits to the copy. */
   constructor(siteDir: string, spareDir: string, env: NodeJS.ProcessEnv) {
-    const child = fork(new URL("edit-worker.ts", import.meta.url), [siteDir, spareDir], { env, execArgv: [] });
+    // Its heap limit is high, so V8 would otherwise let a lot of garbage build up.
+    const execArgv = ["--heap-growing-percent=50"];
+    const child = fork(new URL("edit-worker.ts", import.meta.url), [siteDir, spareDir], { env, execArgv });
     this.#child = child;
     this.#stopped = new Promise((resolve) => {
       child.on("error", ({ message }) => resolve(message));
