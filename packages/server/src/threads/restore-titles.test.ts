@@ -1,13 +1,17 @@
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { Actor } from "../accounts/actor.ts";
+import { restore } from "../data/backup.ts";
+import { writeDump } from "../data/dump.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
+import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { deletePost } from "./delete-content.ts";
 import { restoreTitles } from "./restore-titles.ts";
-import { reply, startThread } from "./write-threads.ts";
+import { loadPost, reply, startThread, syncThread } from "./write-threads.ts";
 
 const ada: Actor = { id: "p-ada", name: "Ada", role: "editor" };
 
-describeEachStore(({ open }) => {
+describeEachStore(({ open, migratedSettings }) => {
   it("restores derived titles, keeps typed ones, and still clears a deleted post's", async () => {
     const store = await open();
     const cases = [
@@ -28,5 +32,23 @@ describeEachStore(({ open }) => {
     expect(await list()).toEqual(cases.map(([, , title]) => ({ title, search_text: title.toLowerCase() })));
     await deletePost(store, ada, posts[0]!, 1);
     expect((await list())[0]!.title).toBeNull();
+  });
+
+  it("restores an old dump's titles before the restore erases posts again", async () => {
+    const store = await open();
+    const start = (body: string, title: string) =>
+      startThread(store, ada, { kind: "question", chapter: "", body, title });
+    const { postId } = await start("The key is a_b", "The key is ab");
+    await start("Run pg_ctl", "Run pgctl");
+    const settings = await migratedSettings();
+    const file = join(settings.dataDir, "old.dump");
+    await writeDump(store, file);
+    await restore(file, settings, openFieldbookStore, async (_, tx) =>
+      syncThread(tx, await loadPost(tx, postId), postId, ""),
+    );
+    const restored = await openFieldbookStore(settings);
+    const threads = await restored.db.selectFrom("thread").select("title").orderBy("id").execute();
+    await restored.close();
+    expect(threads).toEqual([{ title: null }, { title: "Run pg_ctl" }]);
   });
 });
