@@ -151,8 +151,9 @@ export class Accounts {
     headers: Headers,
   ): Promise<Headers> {
     if (!canUsePassword(this.#settings, invitation.role)) throw new AccountError(ssoOnly);
-    await assertAddressIsFree(tx, newUser.email);
+    // In the other order, a short password would let an invitee test addresses without ever using up the link.
     assertPasswordLength(newUser.password);
+    await assertAddressIsFree(tx, newUser.email);
     const created = await signIn.api.signUpEmail({ body: { ...newUser }, headers, returnHeaders: true });
     const { id } = created.response.user;
     const role = invitation.role as Role;
