@@ -76,7 +76,7 @@ function renderNewLinkSection({ newLink, allUsers }: PeopleView): Html | false {
       ? "Send it only to that person."
       : mail.accepted
         ? `It was emailed to ${mail.to}. If it doesn't arrive, send the link yourself.`
-        : `The mail server hasn't accepted the email to ${mail.to}. Send the link yourself. ${mail.problem ?? ""}`;
+        : `The mail server hasn't accepted the email to ${mail.to}. It will be retried, but you can send the link yourself. ${mail.problem ?? ""}`;
   return markup`<div class="threads-created" role="status"><p>${summary} ${delivery}</p>
     <p class="threads-row"><code data-link>${link}</code><button type="button" data-copy hidden>Copy the link</button></p></div>`;
 }
