@@ -17,8 +17,13 @@ const serializeActor = (actor: Actor | undefined) =>
   actor === undefined ? null : { id: actor.id, name: actor.name, role: actor.role, mayPost: canPost(actor) };
 
 /** Counts a user's unread notifications and unconfirmed anchors. */
-export const countPending = async (store: Store, text: PublishedText | undefined, actor: Actor): Promise<number> =>
-  (await countUnread(store.db, actor.id)) + (await readUnconfirmedThreads(store, text, actor)).length;
+export const countPending = async (
+  store: Store,
+  text: PublishedText | undefined,
+  actor: Actor,
+  exceptThread?: string,
+): Promise<number> =>
+  (await countUnread(store.db, actor.id, exceptThread)) + (await readUnconfirmedThreads(store, text, actor)).length;
 
 /** Whether the chapter contains the disputed claim. */
 const isInChapter = (text: PublishedText | undefined, chapter: string, { claim }: Dispute): boolean =>

@@ -33,7 +33,9 @@ async function readHeaderState(
   const failure = builds.getFailureFor(actor);
   if (actor.id === localUser.id) return failure === undefined ? undefined : { failure };
   const notice = await builds.readNotice(actor);
-  const unread = (await countPending(store, text, actor)) + (notice?.readAt === null ? 1 : 0);
+  // A thread's page clears its notifications, but only after they'd be counted here.
+  const shownThread = /^\/threads\/([\w-]+)\/$/.exec(new URL(request.url).pathname)?.[1];
+  const unread = (await countPending(store, text, actor, shownThread)) + (notice?.readAt === null ? 1 : 0);
   return { menu: { unread, isOwner: isAtLeast(actor, "owner") }, failure };
 }
 

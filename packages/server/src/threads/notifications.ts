@@ -97,12 +97,14 @@ export async function readNotificationDetails(
     .execute();
 }
 
-export async function countUnread(db: Kysely<Tables>, personId: string): Promise<number> {
+/** @param exceptThread The ID of a thread whose notifications don't count. */
+export async function countUnread(db: Kysely<Tables>, personId: string, exceptThread = ""): Promise<number> {
   const { count } = await db
     .selectFrom("notification")
     .select(({ fn }) => fn.countAll<number>().as("count"))
     .where("person_id", "=", personId)
     .where("read_at", "is", null)
+    .where("thread_id", "<>", exceptThread)
     .executeTakeFirstOrThrow();
   return count;
 }
