@@ -21,6 +21,8 @@ it.each([
 it.each([
   "the log in Kafka",
   "logging in production",
+  "what to log in production",
+  "What not to log in a service",
   "logs in S3",
   "errors are logged in JSON",
   "log index",

@@ -20,7 +20,7 @@ const loginVerb = ignoreCase(
     String.raw`(?:log(?:ged|ging)?|sign(?:ed|ing)?)(?:[- ]out|-in)\b`,
     String.raw`sign(?:ed|ing)? in(?:to)?\b`,
     // "The log in Kafka" and "logging in production" are about logs, so the words around it have to show a verb.
-    String.raw`log(?<=(?:n['’]?t|not|can|to) log) in(?:to)?\b`,
+    String.raw`log(?<=(?:n['’]?t|not|can|to) log)(?<!what (?:not )?to log) in(?:to)?\b`,
     String.raw`log(?:ged|ging)? in\b(?! (?!(?:to|with|as|at|and|or|but|after|since|from|via|for|when|again|is|fails?)\b)\S)`,
   ].join("|"),
 );
