@@ -40,9 +40,14 @@ function splitFirstLine(nodes: readonly PhrasingContent[]): readonly [PhrasingCo
 const dropEmpty = (nodes: readonly PhrasingContent[]): PhrasingContent[] =>
   nodes.filter((node) => node.type !== "text" || node.value !== "");
 
+/** Whether a line continues the sentence above it, as "primary" does below "[!WARNING] Don't restart the". */
+const continuesSentence = ([node]: readonly PhrasingContent[]): boolean =>
+  node?.type === "text" && /^\p{Ll}/u.test(node.value);
+
 /**
  * Turns a quote that starts with `[!NOTE]` or another alert into a callout, in place. As in Obsidian, the rest of that line
- * is the title, unless it's the only text. A `+` or `-` would fold the callout there, but a warning stays in view here.
+ * is the title, unless it's the only text or a wrapped sentence. A `+` or `-` would fold the callout there, but a warning
+ * stays in view here.
  */
 export function readAlert(quote: Blockquote): void {
   const [first, ...blocks] = quote.children;
@@ -52,9 +57,9 @@ export function readAlert(quote: Blockquote): void {
   const name = match[1]!.toLowerCase();
   text.value = text.value.slice(match[0].length);
   const [line = [], rest = []] = splitFirstLine(first.children).map((nodes) => dropEmpty(nodes));
-  const hasTitle = line.length > 0 && rest.length + blocks.length > 0;
+  const hasTitle = line.length > 0 && rest.length + blocks.length > 0 && !continuesSentence(rest);
   const title: PhrasingContent[] = hasTitle ? line : [{ type: "text", value: capitalize(name) }];
-  const body = hasTitle ? rest : [...line, ...rest];
+  const body = hasTitle || line.length === 0 ? rest : dropEmpty(first.children);
   quote.children = [
     { type: "paragraph", children: [{ type: "strong", children: title }] },
     ...(body.length === 0 ? [] : [{ ...first, children: body }]),

@@ -40,7 +40,7 @@ function translateTag(name: string, attributes: string): string | undefined {
 const templateTag = /`[^`]*`|\{%-? *([\w-]+)([^{}]{0,2000}?)%\}/g;
 export const fenceLine = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 const admonitionLine = /^(!!!|\?\?\?\+?) *([\w-]+)[\w -]*(?:"(.*)")?$|^=== +"(.*)"$/;
-const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| *\{ *title=(?:"(.*)"|'(.*)') *\}| +(.*))?$/;
+const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| *\{ *title=(?:"([^"]*)"|'([^']*)')[^{}]*\}| +(.*))?$/;
 /** A callout on one line, as in ":::warning Drain it first :::". */
 const closedContainerLine = /^:{3,} *([a-z]+) +(.*\S) +:{3,}$/;
 

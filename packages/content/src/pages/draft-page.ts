@@ -268,10 +268,10 @@ function readCodeTitle({ lang, meta, position }: Code): readonly RootContent[] {
   return value === "" ? [] : [{ type: "paragraph", children: [{ type: "text", value, position }], data, position }];
 }
 
-/** Turns `{#id}` at the end of a heading into an anchor. */
+/** Turns `{#id}` at the end of a heading into an anchor, but not Bash's `${#list[@]}`. */
 function readHeadingId(heading: Heading): void {
   const last = heading.children.at(-1);
-  const match = last?.type === "text" ? /\{:? *#([^\s{}]+) *\}$/u.exec(last.value) : null;
+  const match = last?.type === "text" ? /(?<!\$)\{:? *#([^\s{}]+) *\}$/u.exec(last.value) : null;
   if (last?.type !== "text" || match === null) return;
   // Existing links may use an ID that includes the text in braces.
   const fullId = slugify(toCanonicalText(heading));

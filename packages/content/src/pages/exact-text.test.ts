@@ -27,6 +27,9 @@ it.each([
   ["Use `<code>` for *code*, and `</code>` after it.", "for <em>code</em>, and <code></code></code>"],
   ["Run <code>ssh <host></code>.", "ssh <host>"],
   ["<pre>\nssh <host> rm <Table name>\n</pre>", "ssh <host> rm <Table name>"],
+  ["<pre>cp <source> <input><br>drop <table> <b>now</b></pre>", "cp <source> <input><br>drop <table> <b>now</b></pre>"],
+  ["## Count with ${#hosts[@]}", ">Count with ${#hosts[@]} <a"],
+  ["> [!WARNING] Don't stop the\n> primary.", "<strong>Warning</strong></p><p>Don't stop the\nprimary.</p>"],
   ["<Details about the customers>\n\n## Timeline", "<Details about the customers></p><h2"],
   ["<Summary>\n- **One**", "<Summary></p><ul"],
   ["- <Table of hosts, if any.>", "<li><Table of hosts, if any.></li>"],
@@ -59,6 +62,10 @@ it.each([
   ["See [](https://example.org/).", /a\.md:1: .*no text/],
 ])("warns about %j", (markdown, warning) => {
   expect(publish(markdown).warnings).toMatch(warning);
+});
+
+it("keeps a callout's other attributes out of its title", () => {
+  expect(publish(':::note{title="Drain" icon="tap"}\nText.\n:::').html).toContain("<strong>Drain</strong>");
 });
 
 it.each(["", "> "])("shows a pasted log after %j as it was typed, without its comments", (margin) => {

@@ -41,7 +41,7 @@ export const markupKinds: readonly MarkupKind[] = [
     hint: "Write it in GitHub-flavored Markdown, with a blank line before it.",
   },
   {
-    pattern: /\{ ?(?:[:.#] ?[.#]?[a-z]|[\w-]+=)[^{}]*\}(?=[.,]?$)|^ ?\{ ?(?:[:.#]|[\w-]+=)[^{}]*\}/i,
+    pattern: /(?<!\$)\{ ?(?:[:.#] ?[.#]?[a-z]|[\w-]+=)[^{}]*\}(?=[.,]?$)|^ ?\{ ?(?:[:.#]|[\w-]+=)[^{}]*\}/i,
     problem: shownAsText("a list of attributes"),
     hint: "Remove it, or put it in backticks.",
   },

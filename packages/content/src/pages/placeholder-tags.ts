@@ -22,18 +22,34 @@ function readsAsProse(name: string, rest: string): boolean {
   return !isElement || /^[A-Z][a-z]/.test(name) || rest.replaceAll(booleanAttribute, "").trim() !== "";
 }
 
+/** Whether a tag that's never closed is part of the command around it, as in `<pre>cp <source> <table></pre>`. */
+const readsAsArgument = (name: string, rest: string): boolean =>
+  !/^(?:br|wbr|hr|code)$/i.test(name) && !/=|\/$/.test(rest);
+
 /**
  * Returns the offset of each placeholder. A closing tag belongs to the nearest opening one, so in
  * `<Details here> <details>…</details>`, only the first is a placeholder.
  */
 export function findPlaceholders(text: string): ReadonlySet<number> {
   const unclosed = new Map<string, RegExpExecArray[]>();
+  const placeholders = new Set<number>();
   for (const match of text.matchAll(tagPattern)) {
     const name = match[2]!.toLowerCase();
     if (!unclosed.has(name)) unclosed.set(name, []);
-    if (match[1] === "") unclosed.get(name)!.push(match);
-    else unclosed.get(name)!.pop();
+    if (match[1] === "") {
+      unclosed.get(name)!.push(match);
+      continue;
+    }
+    const opening = unclosed.get(name)!.pop();
+    if (name !== "pre" || opening === undefined) continue;
+    for (const tags of unclosed.values()) {
+      while ((tags.at(-1)?.index ?? -1) > opening.index) {
+        const { 2: inner, 3: rest = "", index } = tags.pop()!;
+        if (readsAsArgument(inner!, rest)) placeholders.add(index);
+      }
+    }
   }
-  const tags = [...unclosed.values()].flat();
-  return new Set(tags.filter(([, , name, rest = ""]) => readsAsProse(name!, rest)).map(({ index }) => index));
+  for (const { 2: name, 3: rest = "", index } of [...unclosed.values()].flat())
+    if (readsAsProse(name!, rest)) placeholders.add(index);
+  return placeholders;
 }
