@@ -39,7 +39,7 @@ it.skipIf(whyNoChromium !== undefined)(
   "finishes a save across a reload, and then works offline",
   async () => {
     await site.visit("/short-book/", { serviceWorkers: "allow" }, async (page) => {
-      await page.getByRole("link", { name: "Save for offline" }).last().click();
+      await page.locator(".resume").getByRole("link", { name: "Save for offline" }).click();
       await page.getByRole("button", { name: "Save for offline" }).click();
       await page.getByText("Saving…").waitFor();
       await page.reload();

@@ -36,6 +36,7 @@ export function renderResumePanel(book: SiteBook, page: "front" | "short-book" |
   const renderButton = (name: string): string =>
     `<button type="button" data-field="${name.toLowerCase()}">${name}</button>`;
   const actions = `<div class="resume-actions needs-script"><span data-save-status>Saved on this device</span>${["Export", "Import", "Reset"].map(renderButton).join("")}
+<a href="/about/#read-offline">Save for offline</a>
 <input type="file" accept=".json,application/json" hidden></div><p class="resume-status" role="status" data-field="status"></p>`;
   return `<section class="resume" aria-label="Your progress" data-resume="${escapeHtml(JSON.stringify(steps))}"${trackData} data-after="${escapeHtml(JSON.stringify(findStepAfterBook(book)))}" data-search-ignore>
 <div class="resume-next"><p class="eyebrow" data-field="lead">Start here</p><p><b data-field="title">${escapeHtml(first.title)}</b> <small data-field="meta">${escapeHtml(first.meta)}</small></p></div>
