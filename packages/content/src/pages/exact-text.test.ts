@@ -73,7 +73,7 @@ it.each(["", "> "])("shows a pasted log after %j as it was typed, without its co
   const log = `${margin}${line}\n`.repeat(800);
   const { html, warnings } = publish(`*Before*\n\n${log}${margin}End <!-- secret --> %% secret %%\n\n*After*`);
   expect(html).toContain(`${line}\n`.repeat(800));
-  expect(html.match(/<em>\w+|secret/g)).toEqual(["<em>Before", "<em>After"]);
+  expect(html.match(/<em>\w+|secret|<!--/g)).toEqual(["<em>Before", "<em>After"]);
   expect(warnings).toMatch(/^[^\n]*a\.md:3: .*shown as it was typed[^\n]*(?:\n .*)?$/);
 });
 

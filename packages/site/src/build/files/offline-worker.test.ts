@@ -228,6 +228,21 @@ describe("saving for offline", () => {
     expect(requests).toEqual(["/handbook/about/", "/handbook/operate/queues/"]);
   });
 
+  it.each([
+    ["no-cache", ["/handbook/search-index/a.json"]],
+    ["private, no-cache", []],
+  ])("only keeps the site's own files, if they're public: %s", async (caching, kept) => {
+    const fetch = (): Promise<Response> => {
+      const response = makeResponse("text");
+      response.headers.set("Cache-Control", caching);
+      return Promise.resolve(response);
+    };
+    const storage: Storage = new Map();
+    const urls = [`${site}/threads/1/`, "http://localhost/handbook/about/", `${site}/search-index/a.json`];
+    await startVersion(fetch, storage).send({ type: "keep", urls });
+    expect([...storage.values()].flatMap((entries) => [...entries.keys()])).toEqual(kept);
+  });
+
   it("says that a private handbook can't be saved", async () => {
     const response = makeResponse("secret");
     response.headers.set("Cache-Control", "private");
