@@ -90,6 +90,9 @@ it.skipIf(whyNoChromium !== undefined)("a colleague's numbers outlast a reload, 
   await site.visit(regions, {}, async (page) => {
     const servers = page.getByLabel("Servers", { exact: true });
     await servers.fill("30");
+    await page.goto(`${site.url}/robust/regions-and-recovery/#numbers:servers=30`);
+    await page.waitForURL((url) => !url.hash.startsWith("#numbers:"));
+    expect(await page.getByText("came from a link").isVisible()).toBe(false);
     await page.goto(`${site.url}/robust/regions-and-recovery/#numbers:servers=600`);
     await page.getByText("came from a link").waitFor();
     await page.getByLabel("Monthly cost of one server").fill("250");

@@ -1,6 +1,5 @@
 /** <fieldbook-decisions>: one decision, or the roll-up of all of them. */
 import { escapeHtml } from "@fieldbook/kernel/internal";
-import { getBrowserKey } from "../../shared/browser-work.ts";
 import { make } from "../../shared/dom.ts";
 import { getPagePath, siteUrl } from "../../shared/site-root.ts";
 import { deleteItem, hasAccount, loadItem, storeItem } from "../../shared/storage.ts";
@@ -25,7 +24,7 @@ import {
   reopen,
 } from "./entries.ts";
 import type { Entries } from "./entries.ts";
-import { decisionsKey, parseEntries } from "./entry-keys.ts";
+import { decisionsKey, getLinkedKey, parseEntries } from "./entry-keys.ts";
 import { formatMemo } from "./memo.ts";
 import { renderPrintedBasis } from "./print-view.ts";
 import type { TeamView } from "./team-view.ts";
@@ -36,7 +35,7 @@ const getToday = (): string => new Date().toLocaleDateString("sv");
 
 const loadEntries = (): Entries => parseEntries(loadItem(decisionsKey));
 
-const linkedKey = getBrowserKey("numbers", getPagePath());
+const linkedKey = getLinkedKey(getPagePath());
 
 function loadLinkedEntries(): Entries | undefined {
   const text = loadItem(linkedKey);
@@ -115,7 +114,9 @@ class DecisionsElement extends HTMLElement {
   #readLink(): void {
     const linked = parseFragment(this.#decisions, location.hash);
     if (linked !== undefined) {
-      this.#setLinked(Object.keys(linked).length === 0 ? undefined : linked);
+      // Otherwise, a reader who tries their own link would go on editing a copy of their numbers.
+      const isOwn = formatFragment(this.#decisions, linked) === formatFragment(this.#decisions, this.#own);
+      this.#setLinked(isOwn || Object.keys(linked).length === 0 ? undefined : linked);
       // This opens the decision's tab, and takes the numbers out of the address bar.
       location.replace(`#${this.closest("[id]")?.id ?? ""}`);
     }
