@@ -102,6 +102,8 @@ it.skipIf(whyNoChromium !== undefined)("a colleague's numbers outlast a reload, 
     await expect.poll(() => servers.inputValue()).toBe("600");
     expect(await page.getByLabel("Monthly cost of one server").inputValue()).toBe("250");
     // Playwright dismisses each confirmation.
+    await page.goto(`${site.url}/robust/regions-and-recovery/#numbers:servers=700`);
+    await page.waitForURL(/#the-decision$/);
     for (const name of ["Keep them", "Use mine"]) await page.getByRole("button", { name }).click();
     expect(await servers.inputValue()).toBe("600");
     page.once("dialog", (dialog) => void dialog.accept());

@@ -36,6 +36,8 @@ const getToday = (): string => new Date().toLocaleDateString("sv");
 const loadEntries = (): Entries => parseEntries(loadItem(decisionsKey));
 
 const linkedKey = getLinkedKey(getPagePath());
+/** Set once the reader has typed over a link's entries, because opening that link again wouldn't bring those back. */
+const editedKey = `${linkedKey} edited`;
 
 function loadLinkedEntries(): Entries | undefined {
   const text = loadItem(linkedKey);
@@ -116,7 +118,9 @@ class DecisionsElement extends HTMLElement {
     if (linked !== undefined) {
       // Otherwise, a reader who tries their own link would go on editing a copy of their numbers.
       const isOwn = formatFragment(this.#decisions, linked) === formatFragment(this.#decisions, this.#own);
-      this.#setLinked(isOwn || Object.keys(linked).length === 0 ? undefined : linked);
+      const question = "You edited the numbers from an earlier link. Replace them with this link’s?";
+      if (loadItem(editedKey) === undefined || confirm(question))
+        this.#setLinked(isOwn || Object.keys(linked).length === 0 ? undefined : linked);
       // This opens the decision's tab, and takes the numbers out of the address bar.
       location.replace(`#${this.closest("[id]")?.id ?? ""}`);
     }
@@ -125,6 +129,7 @@ class DecisionsElement extends HTMLElement {
 
   #setLinked(entries: Entries | undefined): void {
     this.#linked = entries;
+    deleteItem(editedKey);
     if (entries === undefined) deleteItem(linkedKey);
     else storeItem(linkedKey, JSON.stringify(entries));
   }
@@ -135,6 +140,7 @@ class DecisionsElement extends HTMLElement {
       storeItem(decisionsKey, JSON.stringify(entries));
     } else {
       this.#setLinked(entries);
+      storeItem(editedKey, "true");
     }
     this.#fill(".decision-copied", "");
     this.#show();
