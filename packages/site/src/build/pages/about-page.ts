@@ -16,7 +16,8 @@ give the same run on every machine, so a copied link shows a colleague exactly w
 <p>Without JavaScript, each figure still shows both results.</p>
 <h2 id="read-offline">Read offline</h2>
 <p>Your browser keeps the pages you visit, so you can open them again without a connection. To take every chapter, exercise,
-and drill with you, along with search, save the whole handbook.</p>
+and drill with you, along with search, save the whole handbook. A handbook that you sign in to is private, so your browser
+keeps none of it.</p>
 <p data-offline><button type="button" hidden></button> <span role="status">Saving needs JavaScript, and HTTPS or localhost.</span></p>
 <h2 id="upkeep">How it’s kept up to date</h2>
 <ul>
