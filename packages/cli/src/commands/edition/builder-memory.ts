@@ -1,10 +1,13 @@
 /** Sizes the builder's heap, and explains a build that ran out of memory. */
 import { totalmem } from "node:os";
 
+/** In MB. The handbook itself needs this much, and a small machine may have swap. */
+const minHeapLimit = 640;
+
 /** Returns the heap limit in MB for building an edition: 75% of the machine's memory, or of the container's. */
 export function getEditionHeapLimit(): number {
   const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.floor((0.75 * bytes) / 2 ** 20);
+  return Math.max(minHeapLimit, Math.floor((0.75 * bytes) / 2 ** 20));
 }
 
 const advice = "Give the machine or container more memory, or publish fewer or smaller pages.";
