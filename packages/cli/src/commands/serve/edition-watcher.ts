@@ -36,6 +36,11 @@ export class EditionWatcher {
     return false;
   }
 
+  /** Whether anything has changed since `waitForChange` last returned. */
+  get hasChanged(): boolean {
+    return this.#hasChanged;
+  }
+
   close(): void {
     this.#stopWatching();
   }

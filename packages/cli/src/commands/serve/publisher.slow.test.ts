@@ -27,6 +27,9 @@ interface FakeEdition {
   inputsHash?: string;
   warnings?: string;
   duringBuild?: () => void;
+  /** Whether the watcher has seen a change that the publisher has yet to wait for. */
+  hasChanged?: boolean;
+  onOpenStager?: () => undefined;
 }
 
 /** Creates a data directory in which our edition has been served once, as "v1". */
@@ -79,9 +82,14 @@ async function serveOnce(fake: FakeEdition = {}) {
       signal,
       build,
       readInputs: () => (fake.inputsHash === undefined ? undefined : { hash: fake.inputsHash, snapshot: [] }),
-      openStager: () => undefined,
+      openStager: () => fake.onOpenStager?.(),
       listen,
-      watcher: { waitForChange },
+      watcher: {
+        waitForChange,
+        get hasChanged() {
+          return fake.hasChanged === true;
+        },
+      },
     });
     await publisher.run().catch(() => events.push("exit"));
     return events.join(", ");
@@ -108,6 +116,16 @@ it("skips the build if its inputs are the same, repeats its warnings, and still 
   expect(printed.at(-1)).toBe("v1: Fieldbook is open at URL");
   expect(errors).toEqual([warnings, warnings]);
   expect(await serve(["v2"])).toBe("serve v1, ok, build, v1 to v2, ok");
+});
+
+it("takes no edits to a build that the edition changed during, because it may have a deleted page", async () => {
+  const onOpenStager = vi.fn<() => undefined>();
+  const fake: FakeEdition = { inputsHash: "a", onOpenStager };
+  const { serve } = await serveOnce(fake);
+  expect(onOpenStager).toHaveBeenCalledOnce();
+  Object.assign(fake, { inputsHash: "b", duringBuild: () => (fake.hasChanged = true) });
+  expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
+  expect(onOpenStager).toHaveBeenCalledOnce();
 });
 
 it("builds at every start until an edit is published", async () => {

@@ -20,7 +20,7 @@ export interface PublisherOptions {
   readonly edition: string | undefined;
   readonly environment: Environment;
   readonly terminal: Pick<Terminal, "out" | "err">;
-  readonly watcher: Pick<EditionWatcher, "waitForChange">;
+  readonly watcher: Pick<EditionWatcher, "waitForChange" | "hasChanged">;
   readonly signal: AbortSignal;
   /** Builds the site in a directory, and returns the warnings. */
   readonly build: (dir: string) => Promise<string>;
@@ -210,7 +210,7 @@ export class Publisher {
 
   /** Builds the site, and moves it into place. */
   async #build(server: Server | undefined, hasFallback: boolean): Promise<void> {
-    const { edition, terminal, signal, build, readInputs } = this.#options;
+    const { edition, terminal, signal, watcher, build, readInputs } = this.#options;
     const isAwaitingInstall = this.#failure instanceof MissingInstallError;
     if (!isAwaitingInstall) terminal.out(`Building ${this.#name}...\n`);
     await this.#closeStager();
@@ -224,7 +224,8 @@ export class Publisher {
       stampSite(staging.next, edition);
       if (inputs !== undefined) recordBuild(staging.next, inputs.hash, warnings);
       swapIntoPlace(staging, this.#siteDir, edition === undefined ? [] : [edition]);
-      if (inputs !== undefined) this.#openStager(inputs);
+      // The build may have read a page that was added and then deleted, which comparing two snapshots can't show.
+      if (inputs !== undefined && !watcher.hasChanged) this.#openStager(inputs);
     } catch (error) {
       if (staging !== undefined) await this.#cleanUp(staging);
       if (signal.aborted || !hasFallback) throw error;
