@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { outlinePage } from "../pages/page-outline.ts";
+import { listAnswerPages } from "../answers/answer-pages.ts";
+import { outlineChapter, outlinePage } from "../pages/page-outline.ts";
 import type { EditionBook } from "./assemble-edition.ts";
 import { assemble, paths, useEdition, write, writeEdition } from "./edition.fixture.ts";
 import { PageRereader } from "./page-rereader.ts";
@@ -23,10 +24,16 @@ function publish(files: Readonly<Record<string, string>> = {}): EditionBook {
   return assemble();
 }
 
+const outlineParts = ({ parts, outline }: EditionBook) =>
+  parts.map((part) => ({
+    ...part,
+    chapters: part.chapters.map((chapter) => outlineChapter(chapter, outline.namedBlocks)),
+  }));
+
 /** Edits a page, and reads it again with only the outlines of the others. */
 function reread(book: EditionBook, text: string, file = "pages/ours.md") {
   const toOutline = (page: EditionBook["pages"][number]) => outlinePage(page, book.outline.namedBlocks);
-  const parts = book.parts.map((part) => ({ ...part, chapters: part.chapters.map(toOutline) }));
+  const parts = outlineParts(book);
   const rereader = new PageRereader(book.edition.chain, paths.book);
   write(file, text);
   const outlined = { ...book, parts, pages: book.pages.map(toOutline), records: book.records! };
@@ -39,6 +46,15 @@ it("reads an edit to the prose as a full build does, with its warnings", () => {
   expect(result?.page).toEqual(full.pages[0]);
   expect(result?.hash).toBe(full.records!.get("pages/ours")!.hash);
   expect(result?.warnings.map(({ line }) => line)).toEqual([11]);
+});
+
+it("keeps the page of a runbook that's in an edition's own chapter, because links lead there", () => {
+  const chapter = "# Ledger\n\n## In production\n\n### Fail over\n\n::runbook[We ran it.]\n\n1. Promote the replica.\n";
+  writeEdition("pages:\n  - add: operate/ledger\n    why: We run it.\n", { "pages/operate/ledger.md": chapter });
+  const book = assemble();
+  const listUrls = (parts: EditionBook["parts"]) => listAnswerPages({ parts }).map(({ url }) => url);
+  expect(listUrls(book.parts)).toContain("/answers/fail-over/");
+  expect(listUrls(outlineParts(book))).toEqual(listUrls(book.parts));
 });
 
 const additions = {
@@ -75,6 +91,13 @@ it("needs a full build for any edit to an incident, to a table of contents, or t
   expect(reread(linked, ours.replace("Drain", "Empty"))).toBeUndefined();
   const summary = "- [Ours](ours.md)\n- [Theirs](theirs.md)\n";
   expect(reread(publish({ "pages/SUMMARY.md": summary }), `${summary}\n`, "pages/SUMMARY.md")).toBeUndefined();
+});
+
+it("needs a full build for an edit to a page that another one includes", () => {
+  const file = "pages/recipes/theirs/notes.md";
+  const edit = (text: string) => reread(publish({ [file]: "Old.\n", "pages/theirs.md": text }), "New.\n", file);
+  expect(edit(theirs)).toBeDefined();
+  expect(edit(`${theirs}\n::recipe[Our notes.]{file="notes.md" untested="Notes."}\n`)).toBeUndefined();
 });
 
 it("only accepts an edit if the rest of the edition stays the same", () => {

@@ -69,6 +69,13 @@ export function outlinePage(page: Chapter, namedBlocks: ReadonlySet<string>): Ch
   return { ...page, blocks };
 }
 
+/**
+ * Like `outlinePage`, but a chapter that an edition wrote or changed stays whole. Its prose decides which sections get
+ * an answer's page, and so where a link to one of them leads.
+ */
+export const outlineChapter = (chapter: Chapter, namedBlocks: ReadonlySet<string>): Chapter =>
+  chapter.isEditionPage === true || chapter.overrides !== undefined ? chapter : outlinePage(chapter, namedBlocks);
+
 /** Sorts keys, and drops the positions that change when a line is added above. */
 function toComparable(key: string, value: unknown): unknown {
   if (key === "line" || key === "position") return undefined;

@@ -1,5 +1,5 @@
 /** Stores a book without its prose, so that another process can publish an edit without reading everything again. */
-import { outlinePage } from "@fieldbook/content";
+import { outlineChapter, outlinePage } from "@fieldbook/content";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
@@ -32,7 +32,7 @@ export function saveOutline(dir: string, { book, navigation }: SiteOutline): voi
     questions: book.questions,
     parts: book.parts.map((part) => ({
       ...part,
-      chapters: part.chapters.map((chapter) => outlinePage(chapter, outline.namedBlocks)),
+      chapters: part.chapters.map((chapter) => outlineChapter(chapter, outline.namedBlocks)),
     })),
     pages: book.pages.map((page) => outlinePage(page, outline.namedBlocks)),
     claims: new Map(),
