@@ -57,6 +57,12 @@ it("dates a merged edit by its own commit", () => {
   expect(follow(() => git("merge", "--no-edit", "topic"))).toEqual([["a.md", "12"]]);
 });
 
+it("needs a full build for an edit to a renamed page that isn't committed, because its text decides its identity", () => {
+  const { git, write, follow } = createEdition();
+  git("mv", "pages/a.md", "pages/c.md");
+  expect(follow(() => write("c.md", "Another page altogether"))).toBeUndefined();
+});
+
 it.each<[string, (edition: Edition) => void]>([
   ["a new file", ({ write }) => write("c.md")],
   ["a renamed file", ({ git }) => git("mv", "pages/a.md", "pages/c.md")],
