@@ -106,35 +106,40 @@ const anchors: Migration = {
   },
 };
 
-/** Each revision used to hold a copy of every page. */
+/** Converts the revisions that hold a copy of every page, as they did up to 0.10.0. Any other stays as it is. */
+export async function shareRevisionPages<Schema>(untyped: Kysely<Schema>): Promise<void> {
+  const db = untyped as unknown as Kysely<AnchorTables>;
+  const stored = new Set((await db.selectFrom("anchor_page").select("hash").execute()).map(({ hash }) => hash));
+  const revisions = await db.selectFrom("anchor_revision").select("id").where("chapters", "like", "[{%").execute();
+  // One at a time, because a revision can take many megabytes.
+  for (const { id } of revisions) {
+    const row = await db
+      .selectFrom("anchor_revision")
+      .select("chapters")
+      .where("id", "=", id)
+      .executeTakeFirstOrThrow();
+    const pages = (JSON.parse(row.chapters) as unknown[])
+      .map((chapter) => JSON.stringify(chapter))
+      .map((chapter) => ({ hash: hashPage(chapter), chapter }));
+    for (const page of pages) {
+      if (!stored.has(page.hash)) await db.insertInto("anchor_page").values(page).execute();
+      stored.add(page.hash);
+    }
+    const chapters = JSON.stringify(pages.map(({ hash }) => hash));
+    await db.updateTable("anchor_revision").set({ chapters }).where("id", "=", id).execute();
+  }
+}
+
 const sharedPages: Migration = {
   name: "1170-shared-pages",
-  up: async (untyped, kind) => {
-    const db = untyped as unknown as Kysely<AnchorTables>;
+  up: async (db, kind) => {
     const text = sql.raw(getBinaryTextType(kind)) as unknown as ColumnDataType;
     await db.schema
       .createTable("anchor_page")
       .addColumn("hash", text, (column) => column.primaryKey())
       .addColumn("chapter", "text", (column) => column.notNull())
       .execute();
-    const stored = new Set<string>();
-    // One at a time, because a revision can take many megabytes.
-    for (const { id } of await db.selectFrom("anchor_revision").select("id").execute()) {
-      const row = await db
-        .selectFrom("anchor_revision")
-        .select("chapters")
-        .where("id", "=", id)
-        .executeTakeFirstOrThrow();
-      const pages = (JSON.parse(row.chapters) as unknown[])
-        .map((chapter) => JSON.stringify(chapter))
-        .map((chapter) => ({ hash: hashPage(chapter), chapter }));
-      for (const page of pages) {
-        if (!stored.has(page.hash)) await db.insertInto("anchor_page").values(page).execute();
-        stored.add(page.hash);
-      }
-      const chapters = JSON.stringify(pages.map(({ hash }) => hash));
-      await db.updateTable("anchor_revision").set({ chapters }).where("id", "=", id).execute();
-    }
+    await shareRevisionPages(db);
   },
 };
 

@@ -1,4 +1,7 @@
+import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { restore } from "../data/backup.ts";
+import { writeDump } from "../data/dump.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import { openStore } from "../data/store.ts";
 import { allMigrations, openFieldbookStore } from "../open-fieldbook-store.ts";
@@ -42,5 +45,21 @@ describeEachStore((stores) => {
     const db = getAnchorDatabase(store);
     for (const { revision, chapters } of texts) expect(await loadRevision(db, revision, [])).toEqual(chapters);
     expect(await db.selectFrom("anchor_page").select("hash").execute()).toHaveLength(3);
+  });
+
+  it("converts them in a dump too, whose rows no migration sees", async () => {
+    const store = await stores.open();
+    const [old, current] = [toText("one"), toText("two")];
+    await new AnchorResolver(store, current).publish();
+    const row = { id: old.revision, published_at: 1, chapters: JSON.stringify(old.chapters) };
+    await getAnchorDatabase(store).insertInto("anchor_revision").values(row).execute();
+    const settings = await stores.migratedSettings();
+    const file = join(settings.dataDir, "old.dump");
+    await writeDump(store, file);
+    await restore(file, settings, openFieldbookStore);
+    const restored = await openFieldbookStore(settings);
+    onTestFinished(() => restored.close());
+    for (const { revision, chapters } of [old, current])
+      expect(await loadRevision(getAnchorDatabase(restored), revision, [])).toEqual(chapters);
   });
 });
