@@ -1,4 +1,4 @@
-/** Unsent text, which stays in its tab. If someone else signs in, it's parked until its author returns. */
+/** Unsent text. Each tab has its own, and the latest is also parked under its author's ID, so it outlasts the tab. */
 import { getPageAccount, isPageStale, readStorageOwner } from "./page-account.ts";
 import { getParkedKey } from "./parked-work.ts";
 import { listKeys } from "./storage.ts";
@@ -42,15 +42,23 @@ export function loadDraft(name: string): string | null {
   if (isPageStale()) return null;
   try {
     claimTab();
-    const parkedKey = getParkedKey(getPageAccount() ?? "", name);
-    const parked = localStorage.getItem(parkedKey);
-    if (parked !== null && !sessionStorage.getItem(name)) {
-      sessionStorage.setItem(name, parked);
-      localStorage.removeItem(parkedKey);
-    }
-    return sessionStorage.getItem(name);
+    return sessionStorage.getItem(name) || localStorage.getItem(getParkedKey(getPageAccount() ?? "", name));
   } catch {
     // Storage is blocked or full, so the tab may still hold someone else's drafts.
     return null;
+  }
+}
+
+/** Stores a draft, or deletes it if the text is empty. */
+export function saveDraft(name: string, text: string): void {
+  const store = (storage: Storage, key: string): void =>
+    text === "" ? storage.removeItem(key) : storage.setItem(key, text);
+  try {
+    store(sessionStorage, name);
+    const account = getPageAccount();
+    // After a sign-out, nothing of this user's may return to the browser's storage.
+    if (account !== undefined && !isPageStale()) store(localStorage, getParkedKey(account, name));
+  } catch {
+    // Storage is blocked or full, but the text is still in its field.
   }
 }

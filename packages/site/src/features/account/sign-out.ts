@@ -24,11 +24,7 @@ function describeUnsaved(storage: Storage): readonly string[] {
   const hasDrafts = listKeys(storage).some((key) =>
     key.startsWith(getParkedKey(state.account ?? "", "fieldbook-draft:")),
   );
-  return [
-    ...new Set(own),
-    ...describeBrowserWork(listKeys(storage)),
-    ...(hasDrafts ? ["Unsent comments from an earlier session"] : []),
-  ];
+  return [...new Set(own), ...describeBrowserWork(listKeys(storage)), ...(hasDrafts ? ["Unsent comments"] : [])];
 }
 
 const listOthersWork = (storage: Storage): readonly string[] =>

@@ -1,7 +1,10 @@
-/** Keeps input to the server's forms, such as a reply or a service review, when someone else signs in. */
+/**
+ * Keeps input to the server's forms, such as a reply or a service review, when someone else signs in.
+ * A new post also survives closing the tab.
+ */
 import { getParkedKey } from "../../shared/parked-work.ts";
 import { parseFields } from "../../shared/storage.ts";
-import { loadDraft } from "../../shared/tab-drafts.ts";
+import { loadDraft, saveDraft } from "../../shared/tab-drafts.ts";
 
 type Field = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
 
@@ -46,5 +49,17 @@ export function restoreForms(): void {
     if (typeof value === "string") field.value = value;
     else if (typeof value === "boolean" && isCheckable(field)) field.checked = value;
   }
-  sessionStorage.removeItem(getDraftName());
+  saveDraft(getDraftName(), "");
+  for (const field of listFields()) if (isNewPost(field)) keepUntilSent(field);
+}
+
+/** An edit's form starts with the post's text, which may have changed by the time its author returns. */
+const isNewPost = (field: Field): boolean =>
+  field instanceof HTMLTextAreaElement && field.name === "body" && field.defaultValue === "";
+
+function keepUntilSent(field: Field): void {
+  const name = `fieldbook-draft:${location.pathname}${location.search}:${getId(field)}`;
+  field.value ||= loadDraft(name) ?? "";
+  field.addEventListener("input", () => saveDraft(name, field.value));
+  field.form?.addEventListener("submit", () => saveDraft(name, ""));
 }

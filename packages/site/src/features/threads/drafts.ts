@@ -1,9 +1,9 @@
-import { loadDraft } from "../../shared/tab-drafts.ts";
+import { loadDraft, saveDraft } from "../../shared/tab-drafts.ts";
 
 /** Avoids `randomUUID`, which isn't available over plain HTTP. */
 const createKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-/** Unsent text for one location, stored until the tab is closed. */
+/** Unsent text for one location, stored until it's sent or its author signs out. */
 export class Draft {
   readonly #textName: string;
   readonly #keyName: string;
@@ -25,12 +25,8 @@ export class Draft {
   }
 
   save(text: string): void {
-    try {
-      sessionStorage.setItem(this.#textName, text);
-      sessionStorage.setItem(this.#keyName, this.#key);
-    } catch {
-      // Storage is blocked or full, but the text is still in its field.
-    }
+    saveDraft(this.#textName, text);
+    saveDraft(this.#keyName, text === "" ? "" : this.#key);
   }
 
   /** Starts a new draft with a new key, because the previous text reached the server. */
