@@ -7,6 +7,7 @@ import { setImmediate } from "node:timers/promises";
 import rehypeStringify from "rehype-stringify";
 import { unified } from "unified";
 import { VersionedCache } from "../versioned-cache.ts";
+import { keepCommandMarks } from "./command-marks.ts";
 import { resolveMention, mention } from "./mentions.ts";
 import { escapeText } from "./pages/html.ts";
 
@@ -152,7 +153,9 @@ function parse(body: string): string | undefined {
   const references = {};
   const tokens = markdown.parse(body, references);
   const parts = tokens.reduce((sum, { children }) => sum + 1 + (children?.length ?? 0), 0);
-  return parts > maxTokens ? undefined : markdown.renderer.render(tokens, markdown.options, references).trimEnd();
+  if (parts > maxTokens) return undefined;
+  for (const { children } of tokens) keepCommandMarks(children ?? []);
+  return markdown.renderer.render(tokens, markdown.options, references).trimEnd();
 }
 
 /**
