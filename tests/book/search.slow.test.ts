@@ -64,6 +64,9 @@ it.each([
   ["can't resolve hostname", "dns-lookups-are-failing"],
   ["checkout is timing out after the deploy", "a-release-is-failing"],
   ["pods keep restarting", "pods-won-t-start"],
+  ["redis is down", "when-cache-misses-overload-the-database"],
+  ["we're being ddosed", "we-re-under-a-ddos-attack"],
+  ["emails aren't being sent", "a-provider-or-dependency-is-down"],
 ])("a phone shows the emergency for %s without scrolling", (query, page) => {
   const top = search.search(query).slice(0, 2);
   expect(top.map(({ entry }) => entry.id)).toContainEqual(expect.stringContaining(page));
