@@ -1,5 +1,6 @@
 import type { Nodes, Root, RootContent } from "mdast";
 import { visit } from "unist-util-visit";
+import { keepCommandMarks } from "./command-marks.ts";
 import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
 import { checkExportDebris } from "./export-debris.ts";
 import { maxParagraphTokens } from "./long-paragraphs.ts";
@@ -28,6 +29,7 @@ function showIfUnparsed(node: RootContent, source: PageSource): RootContent {
 export function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
   const tree = readPageMarkdown(text);
   checkExportDebris(tree, text, lines, source);
+  keepCommandMarks(tree, text);
   mapPositions(tree, lines);
   rewriteNodes(tree, (node) => [showIfUnparsed(node, source)]);
   inlineReferences(tree, source);

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { toCanonicalText } from "../parse/canonical-text.ts";
+import { PageSource } from "./page-source.ts";
+import { parseBody } from "./parse-body.ts";
+
+const show = (markdown: string): string =>
+  toCanonicalText(parseBody(markdown, [], new PageSource("pages/a.md", "ours/pages/a.md", [])).children[0]!);
+
+it.each(["rm cache_*_old tmp/*", "ls /var/*/log /srv/*/log", "rm *.log tmp/*", "2*3*4", "Edit __init__.py first"])(
+  "keeps every character of %s, in a paragraph and in a table",
+  (command) => {
+    expect(show(command)).toBe(command);
+    expect(show(`| Command |\n| --- |\n| ${command} |`)).toContain(command);
+  },
+);
+
+it.each([
+  ["**S**ingle and *R*esponsible", "Single and Responsible"],
+  ["*read*/*write*", "read/write"],
+  ["Edit */etc/hosts* and *.gitignore*.", "Edit /etc/hosts and .gitignore."],
+  ["It's __bold__. So is **this**.py", "It's bold. So is this.py"],
+])("still reads %s as emphasis", (markdown, text) => {
+  expect(show(markdown)).toBe(text);
+});
