@@ -40,12 +40,19 @@ const formatNext = (next: AnyIncident | undefined, command: string): string =>
     ? "You've passed every variation. To test your own runbook, add --runbook FILE."
     : `Next:     ${command} ${formatName(next)}`;
 
-/** Formats the last lines of a grade. They offer another variation of the same incident, if one is left. */
-export function formatProgress(incident: AnyIncident, progress: Progress): readonly string[] {
+/**
+ * Formats the last lines of a grade. They offer another variation of the same incident, if one is left.
+ *
+ * @param options Added to the command for another variation.
+ */
+export function formatProgress(incident: AnyIncident, progress: Progress, options = ""): readonly string[] {
   const summary = `Progress: ${formatName(incident)}, ${formatPassed(incident, progress)}`;
   if (incident.file !== undefined) return incident.file.page === undefined ? [] : [summary];
   const hasMore = progress.countPassed(incident) < incident.complications.length;
-  return [summary, formatNext(hasMore ? incident : findNext(progress), getUserShell().command)];
+  return [
+    summary,
+    formatNext(hasMore ? incident : findNext(progress), getUserShell().command) + (hasMore ? options : ""),
+  ];
 }
 
 /** Returns the reason that this machine can't run an incident, if there is one. */

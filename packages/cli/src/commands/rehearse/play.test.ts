@@ -58,6 +58,11 @@ it.each(["passed", "failed", "unknown"] as const)("only prints a link for a pass
   expect([link !== undefined, json.link !== undefined]).toEqual([verdict === "passed", verdict === "passed"]);
 });
 
+it("keeps --link in the commands that play the same incident again", async () => {
+  const { out } = await report("failed", { trackUrl: "https://example.org/tracks/a/" });
+  expect(out.match(/^(?:Again|Next): .* --link '?https:\/\/example\.org\/tracks\/a\/'?$/gmu)).toHaveLength(2);
+});
+
 it.each([true, false])("only prints the cause if it's revealed (%s)", async (isRevealed) => {
   const { code, out } = await report("failed", { isRevealed });
   expect([code, out.replaceAll("\n", " ").includes(cause)]).toEqual([1, isRevealed]);
