@@ -6,10 +6,11 @@ import type { LearnerProgress } from "./shared-progress.ts";
 import type { Share } from "./shares.ts";
 
 function renderCell(step: TrackStep, result: StepResult | undefined): Html {
-  if (result === undefined) return markup`<td><span role="img" aria-label="Nothing recorded">–</span></td>`;
+  if (result === undefined)
+    return markup`<td data-step="${step.title}"><span role="img" aria-label="Nothing recorded">–</span></td>`;
   const { summary, detail } = describeStepResult(step, result);
   const text = result.state === "passed" ? markup`<b>${summary}</b>` : summary;
-  return markup`<td>${text}${detail !== undefined && markup` <small>${detail}</small>`}</td>`;
+  return markup`<td data-step="${step.title}">${text}${detail !== undefined && markup` <small>${detail}</small>`}</td>`;
 }
 
 const renderRow = ({ name, email, results }: LearnerProgress, { steps }: PublishedTrack): Html =>
@@ -64,4 +65,12 @@ export const tableStyleSheet = `body:has(.track-table) :is(.threads-main, .threa
 .track-table small { display: block; color: var(--ink-muted, #555); font-size: 0.8125rem; font-weight: 400; }
 .track-table b { padding: 0.125rem 0.375rem; border-radius: 0.25rem; background: var(--accent-soft, #e2eef4); font-weight: 600;
   white-space: nowrap; }
+@media (max-width: 40rem) {
+  .track-table thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+  .track-table tbody :is(tr, th) { display: block; }
+  .track-table th:first-child { position: static; width: auto; padding-top: 1.25rem; }
+  .track-table td { display: grid; grid-template-columns: 1fr auto; gap: 0 0.75rem; min-width: 0; padding-right: 0; }
+  .track-table td::before { content: attr(data-step) / ""; }
+  .track-table td small { grid-column: 2; text-align: end; }
+}
 `;
