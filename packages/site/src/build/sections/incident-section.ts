@@ -45,9 +45,9 @@ type Simulated =
 function renderRuns(runs: IncidentRuns, fix: Incident["fix"], isLive: boolean): string {
   const { original, fixed } = runs;
   const frame = findFirstFrame(runs);
-  const change = typeof fix === "string" && markup` The fix: <code>${fix}</code>.`;
+  const change = typeof fix === "string" && markup` <span class="incident-fix">The fix: <code>${fix}</code>.</span>`;
   return markup`${renderRun(original, undefined, frame, isLive)}${fixed && renderRun(fixed, original, frame, isLive)}
-<p class="incident-note"><b>Simulated, not measured.</b> This is one run. Shaded: ${describeShading(original)}.${change}</p>`.toString();
+<p class="incident-note"><b>Simulated, not measured.</b> This is one run, in requests per second. Shaded: ${describeShading(original)}.${change}</p>`.toString();
 }
 
 function simulate(incident: Incident): Simulated {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { calculateDecision, fillPlain, pickAnswer, readInputs } from "../../features/decision/calculate.ts";
 import type { DecisionData } from "../../features/decision/decision-data.ts";
-import { renderDecisionForm, renderRollUpRow } from "../../features/decision/decision-view.ts";
+import { renderConclusion, renderDecisionForm, renderRollUpRow } from "../../features/decision/decision-view.ts";
 import { applyEdit, formatFragment, mergeEntries, parseFragment, readRecord } from "../../features/decision/entries.ts";
 import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
@@ -108,6 +108,8 @@ describe("the build", () => {
     const readForm = (data: DecisionData) => renderDecisionForm(data).replace(/data-decisions=".*?"/, "");
     expect(readForm(stock!)).toMatch(/The queue is cheaper.*Usual advice.*Outages: 2 \(the handbook/s);
     expect(readForm(own!)).toMatch(/\$500 in the first year, against \$800.*Recommended.*Outages: 2\./s);
+    expect(renderConclusion(own!, {})).not.toContain("still recommend");
+    expect(renderConclusion(own!, { "checkout-fix.often": "1" })).toMatch(/favor “Double.*still recommend “Shorten/);
     const chosen = { "checkout-fix.chosen-option": "queue" };
     expect(describeTotalCost([stock!], chosen, today)).toContain("$500 a year");
     expect(describeTotalCost([own!], chosen, today)).toContain("$500 in the first year");

@@ -182,6 +182,14 @@ function writeHeadline(decision: DecisionData, low: Values, high: Values | undef
     : `It depends on what an hour down costs. At ${lowCost}, ${describeOutcomes(decision, atLow)} At ${highCost}, ${describeOutcomes(decision, atHigh)}`;
 }
 
+/** Says so if a company recommends another option than its numbers favor, so that the page doesn't contradict itself. */
+function describeDissent(decision: DecisionData, ends: readonly Values[]): string {
+  const advised = decision.isOwn ? decision.options.filter((option) => option.advised) : [];
+  const winners = ends.flatMap((values) => findOutcome(decision, values).winners);
+  if (advised.length === 0 || advised.some((option) => winners.includes(option))) return "";
+  return ` We still recommend “${advised.map(({ name }) => name).join("” or “")}.”`;
+}
+
 /** Returns `undefined` until every option has a total, because an unpriced option could be the cheapest. */
 export function recommend(decision: DecisionData, entries: Entries): Recommendation | undefined {
   const low = calculateOwnValues(decision, entries);
@@ -189,7 +197,7 @@ export function recommend(decision: DecisionData, entries: Entries): Recommendat
   const isPriced = [low, high ?? low].every((values) => rankOptions(decision, values).length > 0);
   if (!isPriced || listMissingInputs(decision, entries).length > 0) return undefined;
   return {
-    headline: writeHeadline(decision, low, high),
+    headline: writeHeadline(decision, low, high) + describeDissent(decision, [low, high ?? low]),
     changes: decision.inputs.flatMap((input) => describeSwitches(decision, input, low, high)),
   };
 }
