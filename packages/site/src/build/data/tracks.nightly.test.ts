@@ -63,7 +63,7 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
     playUrl: "/practice/pages/locked-table/",
   });
   const reusedNames = course.tracks[0]!.steps.filter(({ rehearsal }) => rehearsal?.nameReusedAt !== undefined);
-  expect(reusedNames.map(({ title }) => title)).toEqual(["Slow disk"]);
+  expect(reusedNames.map(({ title }) => title)).toEqual(["Slow"]);
   expect(course.warnings?.map(({ problem }) => problem)).toEqual(['Unknown rehearsal "shadow".']);
   expect(course.steps.filter(({ kind }) => kind === "rehearsal" || kind === "page")).toEqual([]);
   expect(renderTrackEnd(course, "pages/fail-over")).toContain('href="/tracks/start/#rehearse-redis-full"');

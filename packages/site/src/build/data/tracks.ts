@@ -6,6 +6,7 @@ import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { getTrackUrl } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
 import { toRehearsalKey } from "../../features/course/progress.ts";
+import { formatAlertTitle } from "./alert-title.ts";
 import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
 import type { Step, TrackRehearsal } from "./step.ts";
 
@@ -77,14 +78,14 @@ export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, St
   const stockNames = listStockRehearsals(bookDir);
   const namesById = groupNamesByPage(edition, "rehearsal");
   const steps = new Map<string, Step>();
-  for (const { id, title, incidentAlert } of edition.pages) {
+  for (const { id, incidentAlert } of edition.pages) {
     const record = edition.records?.get(id);
     if (incidentAlert === undefined || record === undefined) continue;
     const name = formatIncidentName(record.file, stockNames);
     const playUrl = getPlayUrl(chapterUrl(id));
     const nameReusedAt = record.predecessors.length > 0 ? record.named : undefined;
     const rehearsal = { name, command: formatPlayCommand(name), variations: 1, isOwn: true, playUrl, nameReusedAt };
-    const step = createRehearsalStep(id, record.exclusiveIds, title, rehearsal);
+    const step = createRehearsalStep(id, record.exclusiveIds, formatAlertTitle(incidentAlert), rehearsal);
     for (const spelling of namesById.get(id) ?? [name]) steps.set(toStepKey("rehearsal", spelling), step);
   }
   const offers = listAllRehearsalOffers(edition);

@@ -15,13 +15,13 @@ it("shows only the alert, and a command with the file's name, which may differ f
   );
   mkdirSync(join(dir, "pages"));
   const sections = "## Alert\n\n`<b>` is down.\n\n## Root cause\n\nA lock.\n\n~~~sh fault\nbreak-it\n~~~\n";
-  writeFileSync(join(dir, "pages/May $(Outage).md"), `# Outage\n\nA lock did it.\n\n${sections}`);
+  writeFileSync(join(dir, "pages/May $(Outage).md"), `# A lock was held\n\nA lock did it.\n\n${sections}`);
   writeFileSync(join(dir, "pages/runbook.md"), "# Not playable\n");
   const pages = listPlayPageGroups(await readSiteBook(dir)).map((group) => group.render() as Page);
   expect(pages.map(({ id }) => id)).toEqual(["practice/pages/may-outage"]);
-  const { html, description } = pages[0]!;
+  const { title, html, description } = pages[0]!;
   expect(html).toMatch(/npx --no-install fieldbook rehearse (?:'|&#39;)pages\/May \$\(Outage\)\.md(?:'|&#39;)/);
   expect(html).toMatch(/&lt;b&gt;.* is down.*href="\/pages\/may-outage\/"/s);
   expect(html).toContain('data-add-link="/tracks/ops/"');
-  expect(html + description).not.toMatch(/A lock|break-it/);
+  expect(title + html + description).not.toMatch(/A lock|break-it/);
 });

@@ -1,6 +1,7 @@
 /** The play views of an edition's postmortems. Each has the alert and the command, and gives nothing away. */
 import { chapterUrl, formatPlayCommand, getPlayUrl } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
+import { formatAlertTitle } from "../data/alert-title.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { findRehearsalTrack, renderRehearsalCommand } from "../sections/rehearsal-command.ts";
@@ -12,7 +13,7 @@ function buildPlayPage(page: Chapter, alert: string, book: SiteBook): Page {
   const command = formatPlayCommand(book.edition?.records?.get(page.id)?.file ?? `${page.id}.md`);
   return {
     id: getPlayId(page),
-    title: page.title,
+    title: formatAlertTitle(alert),
     eyebrow: "Rehearsal · Our incident",
     description: "Rehearse one of our incidents on real servers.",
     html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(alert).replaceAll("\n", "<br>")}</p>

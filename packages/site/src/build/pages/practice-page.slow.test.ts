@@ -97,7 +97,7 @@ it("lists an edition's own drill, with its text escaped", () => {
   expect(page.html).toMatch(/href="\/on-call\/dust\/" data-drill="dust"[^>]*><b>The shop &amp; the bank are down</);
 });
 
-it("lists an edition's playable postmortems first, with their alerts as text", () => {
+it("lists an edition's playable postmortems first, by their alerts, since a title can give away the cause", () => {
   const pages = [
     { id: "pages/notes", title: "Notes" },
     { id: "pages/may", title: "May <outage>", incidentAlert: "<b>Checkout</b> is down." },
@@ -106,10 +106,9 @@ it("lists an edition's playable postmortems first, with their alerts as text", (
   const [first = ""] = buildPracticePage({ ...book, pages } as unknown as SiteBook)
     .html.split("<h2")
     .slice(1);
-  expect(first).toMatch(
-    /Our incidents.*href="\/practice\/pages\/may\/".*May &lt;outage&gt;.*Alert: &lt;b&gt;Checkout/s,
-  );
-  expect(first).toContain(`Alert: ${"word ".repeat(39)}word…<`);
+  expect(first).toMatch(/Our incidents.*href="\/practice\/pages\/may\/".*&lt;b&gt;Checkout&lt;\/b&gt; is down</s);
+  expect(first).toContain(`${"word ".repeat(23)}word…<`);
+  expect(first).not.toContain("outage&gt;");
   expect(first).not.toContain("pages/notes");
 });
 

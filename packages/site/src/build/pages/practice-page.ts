@@ -12,6 +12,7 @@ import { getExerciseUrl, sortByCourseOrder } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
 import type { LoadedDrill } from "../data/drills.ts";
 import { listAllRehearsalOffers, renderGameInvitation } from "../data/rehearsals.ts";
+import { formatAlertTitle } from "../data/alert-title.ts";
 import { listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -20,8 +21,6 @@ import { renderFold, renderPracticeList } from "../sections/practice-list.ts";
 import type { PracticeItem } from "../sections/practice-list.ts";
 import { listExercises } from "./exercises-page.ts";
 import type { Page } from "./page.ts";
-
-const maxAlertChars = 200;
 
 /** A group's place to start. `text` and `picture` are HTML. */
 const renderStart = (start: Record<"url" | "note" | "title" | "text" | "action" | "picture", string>): string =>
@@ -164,21 +163,15 @@ function renderRealServersGroup(book: SiteBook): string {
 <p>With a team, <a href="/docs/guides/rehearse-game-day/">run a game day</a>, or <a href="/docs/guides/rehearse-your-own/">rehearse your own incident</a>.</p>`;
 }
 
-/** A postmortem's Detection section can be several paragraphs long. */
-function shortenAlert(alert: string): string {
-  const chars = Array.from(alert);
-  return chars.length <= maxAlertChars ? alert : `${chars.slice(0, maxAlertChars).join("").trimEnd()}…`;
-}
-
 /** Lists an edition's own postmortems that can be played. Without any, there's no such group. */
 function renderOwnIncidentsGroup(book: SiteBook): string {
-  const cards = listAllPages(book).flatMap(({ id, title, incidentAlert }) =>
+  const cards = listAllPages(book).flatMap(({ id, incidentAlert }) =>
     incidentAlert === undefined
       ? []
       : renderPick({
           url: getPlayUrl(chapterUrl(id)),
-          title,
-          text: `Alert: ${shortenAlert(incidentAlert)}`,
+          title: formatAlertTitle(incidentAlert),
+          text: "One of our own outages.",
           note: "On real servers",
         }),
   );

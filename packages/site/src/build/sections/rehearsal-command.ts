@@ -6,7 +6,7 @@ import { renderCopyButton } from "./code-note.ts";
 /** @param trackId The track whose page takes the pass. A script adds its URL to the command. */
 export function renderRehearsalCommand(id: string, command: string, trackId: string | undefined): string {
   const link = trackId === undefined ? "" : ` data-add-link="${escapeHtml(getTrackUrl(trackId))}"`;
-  return `<pre id="${id}" tabindex="0"><code${link}>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton(id)}</div>`;
+  return `<pre id="${id}" class="rehearsal-command" tabindex="0"><code${link}>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton(id)}</div>`;
 }
 
 /** Returns the first track that leads to a rehearsal's page. A pass counts in every track that has the rehearsal. */

@@ -109,11 +109,14 @@ export function renderTrackLinks({ tracks, start }: Course, page: string): strin
   const isThisPage = ({ kind, id }: Step): boolean => kind === "page" && id === page;
   const step = tracks.flatMap(({ steps }) => steps).find(isThisPage);
   if (step === undefined || start.steps.some(isThisPage)) return "";
-  const links = tracks
-    .filter(({ steps }) => steps.some(isThisPage))
-    .map(({ id, title }) => `<a href="${getTrackUrl(id)}">${companyText.track}: ${escapeHtml(title)}</a>`);
-  return `<p class="track-links" ${renderStepAttributes(step)}>${links.join(" ")} ${renderDoneCheckbox(step)}</p>`;
+  return `<p class="track-links" ${renderStepAttributes(step)}>${linkToTracks(tracks, step)} ${renderDoneCheckbox(step)}</p>`;
 }
+
+const linkToTracks = (tracks: Course["tracks"], { key }: Step): string =>
+  tracks
+    .filter(({ steps }) => steps.some((step) => step.key === key))
+    .map(({ id, title }) => `<a href="${getTrackUrl(id)}">${companyText.track}: ${escapeHtml(title)}</a>`)
+    .join(" ");
 
 const lastPage: Destination = { url: takeawaysUrl, lead: `${labels.next} · ${labels.theEnd}`, title: labels.takeaways };
 
@@ -128,7 +131,7 @@ function renderNext(course: Course, step: Step): string {
 const renderEnd = (course: Course, step: Step, links: string, ownPractice: readonly Destination[] = []): string =>
   `\n<div class="step-end not-content" ${renderEndAttributes(course, step)}>
 ${renderNext(course, step)}
-<p>${links}</p>${renderDetours(course, step, ownPractice)}</div>`;
+<p>${linkToTracks(course.tracks, step)} ${links}</p>${renderDetours(course, step, ownPractice)}</div>`;
 
 /** The end of a lab, exercise, or drill: Next, Previous, and a Done checkbox. Empty if an edition removed the step. */
 export function renderStepEnd(course: Course, kind: StepKind, id: string): string {
