@@ -43,7 +43,7 @@ const listFiles = (dir: string): readonly string[] =>
 it("creates an edition that installs the same package, after the tarball is gone", { timeout: 300_000 }, async () => {
   expect(await run(findCommand("fieldbook edition new"))).toMatch(/run fieldbook open ours\n$/);
   const output = await run("cd ours; npm install; npm test");
-  expect(output).toContain("4 pages, 0 warnings.");
+  expect(output).toContain("5 pages, 0 warnings.");
   expect(listFiles(join(home, "ours/node_modules/fieldbook"))).toEqual(listFiles(installed));
 });
 

@@ -59,7 +59,7 @@ function testReading(project: Project, node: string): void {
     );
     const { status, stdout, stderr } = spawnSync("npm", ["test"], { cwd: project.edition, encoding: "utf8" });
     expect(status, stderr).toBe(0);
-    expect(stdout).toContain("4 pages, 0 warnings.");
+    expect(stdout).toContain("5 pages, 0 warnings.");
   });
 
   it("previews it in another language, and reloads when a page is saved", async () => {

@@ -205,7 +205,7 @@ describeEachStore(({ open, newSettings }) => {
     expect(await announce("b", "Platform group")).toEqual([`Ada: ${subject}`]);
   });
 
-  it("sends a question to the page's owner, or to the editors if the owner has no account", async () => {
+  it("sends a question to the page's owner, or to the editors if it has none with an account", async () => {
     const { store, ben, readMail } = await openTeam();
     const ask = async (owner: string | undefined) => {
       const resolver = await publish(store, [
@@ -223,7 +223,7 @@ describeEachStore(({ open, newSettings }) => {
       expect(await ask(owner)).toEqual(["Ben: [Fieldbook] Kafka: Why?"]);
     expect(await readNotificationLevel(store, ben, kafka.id, "Ben")).toBe("all");
     expect(await ask("Ben's team")).toEqual(["Ada: [Fieldbook] Kafka: Why?"]);
-    expect(await ask(undefined)).toEqual([]);
+    expect(await ask(undefined)).toEqual(["Ada: [Fieldbook] Kafka: Why?"]);
     await followChapter(store, ben, kafka.id, false);
     expect(await ask("Ben")).toEqual([]);
   });

@@ -28,6 +28,8 @@ describeEachStore((stores) => {
     const dir = createBackupDir();
     const live = await startTeam(stores, dir, provider);
     const { store, accounts, owner } = live;
+    // A later question would subscribe the bystander, whose token the restore has to replace too.
+    await startThread(store, owner, { kind: "question", chapter: "", title: "Why?", body: "Tell me" });
     const [demoted, blocked, erased] = [
       await live.addUser("Demoted", "owner"),
       await live.addUser("Blocked", "editor"),
@@ -40,7 +42,6 @@ describeEachStore((stores) => {
     const relinked = (await live.signInWithSso("relinked")).actor!;
     const token = await createApiToken(store, owner, { name: "CI", scope: "manage" });
     const invitation = await accounts.invite(owner, "owner");
-    await startThread(store, owner, { kind: "question", chapter: "", title: "Why?", body: "Tell me" });
     const subscription = await store.db.selectFrom("subscription").select("token").executeTakeFirstOrThrow();
     await live.backUp("monday");
 

@@ -7,6 +7,7 @@ import { Accounts } from "../accounts/accounts.ts";
 import type { Actor } from "../accounts/actor.ts";
 import { createApiToken, identifyByToken, listApiTokens, revokeApiToken } from "../accounts/api-tokens.ts";
 import { hashIdentity, liftIdentityBlock } from "../accounts/blocked-identities.ts";
+import { confirmAddress } from "../accounts/confirmed-addresses.ts";
 import { recordFailedSignIn } from "../accounts/failed-sign-ins.ts";
 import { bindLinksToIssuer, getIdentity, linkIfApproved } from "../accounts/sso-links.ts";
 import { defaultRoleRules, syncProfile } from "../accounts/sync-profile.ts";
@@ -48,10 +49,12 @@ async function populate(store: Store, accounts: Accounts, owner: Actor, name: st
     sso_approval: { user_id: id, approved_by: owner.id, expires_at: store.now() + 3_600_000 },
     blocked_identity: { user_id: id, identity_hash: hashIdentity(getIdentity(profile)) },
     build_notice: { id, person_id: id, created_at: 0, mail_state: "sent", mail_attempts: 1, mail_after: 0 },
+    track_share: { user_id: id, track: "on-call", lead_id: owner.id, given_at: 0 },
     ending_mail: { person_id: id, token: name, active: 1, told: "[]", next_at: 0, attempts: 0 },
   }))
     await db.insertInto(table).values(row).execute();
   await accounts.invite(owner, "owner", email);
+  await confirmAddress(store, owner, id, email);
   await recordFailedSignIn(store, { email, ipAddress: "127.0.0.1", method: "password" });
   await setMailChoice(store, person, "mentions");
   await followChapter(store, person, "operate/queues", true);
