@@ -104,6 +104,8 @@ describe.skipIf(whyNoChromium !== undefined)("a track on a team server", { timeo
 
   it("continues from the front page at the first unfinished step, which Next can't pass", async () => {
     await ann.getByRole("link", { name: "Start", exact: true }).click();
+    // Next only checks the step off once the page's script has loaded.
+    await ann.waitForURL("/pages/postmortems/example/");
     await ann.locator('.step-end [rel="next"]').click();
     await ann.waitForURL("/tracks/start/#rehearse-redis-full");
     await ann.getByText("1 of 2 done", { exact: true }).waitFor();
