@@ -18,6 +18,7 @@ import { readRichText } from "./rich-text.ts";
 import type { MarkdownFile, TextBlock } from "./rich-text.ts";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
 
+export { formatAlertTitle } from "./alert-title.ts";
 export type { IncidentScript, ScriptKind } from "./incident-scripts.ts";
 export type { TextBlock, TextSpan } from "./rich-text.ts";
 

@@ -41,7 +41,7 @@ it("lists the edition's incidents first, including broken ones", async () => {
   const { code, out } = await runFieldbookWith(environment, "rehearse");
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Your edition's incidents:\n\na\n +Can't be played\..*a\.md:7:.*\nb\n.*b\.md:8:.*\n'postmortems\/it.*locked'\n +A locked table\n +0 of 1 passed\n\nFieldbook's incidents:\n\nblocked-table/su,
+    /^Your edition's incidents:\n\na\n +Can't be played\..*a\.md:7:.*\nb\n.*b\.md:8:.*\n'postmortems\/it.*locked'\n +Down\n +0 of 1 passed\n\nFieldbook's incidents:\n\nblocked-table/su,
   );
   expect(out).toMatch(/^Next: +fieldbook rehearse (?:--container )?'postmortems\/it/mu);
   expect(out).not.toMatch(/^(?:draft|plain|latin1)/mu);

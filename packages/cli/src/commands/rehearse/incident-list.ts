@@ -1,4 +1,5 @@
 // Lists the incidents with a person's progress, and suggests the next one.
+import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import { quoteForShell } from "@fieldbook/kernel/internal";
 import {
   assertCanRun,
@@ -108,7 +109,7 @@ function formatFooter(next: AnyIncident | undefined, containerCommand: string): 
   return [nativeNext];
 }
 
-/** Formats an edition's incidents. Their names are too long to share a line with their titles. */
+/** Formats an edition's incidents. Their names are too long to share a line with their alerts. */
 function formatOwn(own: readonly EditionIncident[], progress: Progress, width: number): readonly string[] {
   if (own.length === 0) return [];
   const indent = " ".repeat(nameWidth);
@@ -116,7 +117,7 @@ function formatOwn(own: readonly EditionIncident[], progress: Progress, width: n
     quoteForShell(name),
     ...(incident === undefined
       ? [wrap(`Can't be played. ${problem}`, width, indent)]
-      : [wrap(incident.summary, width, indent), indent + formatPassed(incident, progress)]),
+      : [wrap(formatAlertTitle(incident.alert), width, indent), indent + formatPassed(incident, progress)]),
   ]);
   return ["Your edition's incidents:", "", ...lines, "", "Fieldbook's incidents:", ""];
 }
@@ -133,7 +134,7 @@ export function listIncidents(
   const next = playable.find((incident) => progress.countPassed(incident) === 0) ?? findNext(progress);
   const ownRows = own.map(({ name, incident, problem }) => ({
     name,
-    summary: incident?.summary,
+    summary: incident && formatAlertTitle(incident.alert),
     passed: incident === undefined ? undefined : progress.countPassed(incident),
     problem,
   }));

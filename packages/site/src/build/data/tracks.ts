@@ -3,10 +3,10 @@ import { bookDir } from "@fieldbook/book/dir";
 import { chapterUrl, findPageId, formatPlayCommand, getPlayUrl, toStepKey } from "@fieldbook/content";
 import type { Chapter, EditionBook, PlannedTrack } from "@fieldbook/content";
 import { formatIncidentName } from "@fieldbook/content/edition-incidents";
+import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import { getTrackUrl } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
 import { toRehearsalKey } from "../../features/course/progress.ts";
-import { formatAlertTitle } from "./alert-title.ts";
 import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
 import type { Step, TrackRehearsal } from "./step.ts";
 

@@ -1,7 +1,7 @@
 /** The play views of an edition's postmortems. Each has the alert and the command, and gives nothing away. */
 import { chapterUrl, formatPlayCommand, getPlayUrl } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { formatAlertTitle } from "../data/alert-title.ts";
+import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { findRehearsalTrack, renderRehearsalCommand } from "../sections/rehearsal-command.ts";

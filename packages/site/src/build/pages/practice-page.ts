@@ -1,6 +1,7 @@
 import { incidentCount } from "@fieldbook/book/hunt";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { chapterUrl, getPlayUrl, toStepKey } from "@fieldbook/content";
+import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { systems } from "@fieldbook/lab";
 import { puzzleIds } from "../../features/puzzle/puzzle-order.ts";
@@ -12,7 +13,6 @@ import { getExerciseUrl, sortByCourseOrder } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
 import type { LoadedDrill } from "../data/drills.ts";
 import { listAllRehearsalOffers, renderGameInvitation } from "../data/rehearsals.ts";
-import { formatAlertTitle } from "../data/alert-title.ts";
 import { listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
