@@ -62,6 +62,12 @@ function snapshotDir(dir: string): DirSnapshot {
   return { dir, files, git: readGitState(dir) };
 }
 
+/** Whether the snapshot has each of these files, given by its edition's path and its path in that edition. */
+export const hasFiles = (
+  snapshot: Snapshot,
+  files: Iterable<{ readonly dir: string; readonly file: string }>,
+): boolean => [...files].every(({ dir, file }) => snapshot.some((edition) => edition.files.has(`${dir}/${file}`)));
+
 /**
  * Returns `undefined` if a file can't be read. A build then runs, and reports that file if it's needed.
  *

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { takeSnapshot } from "./edition-snapshot.ts";
+import { hasFiles, takeSnapshot } from "./edition-snapshot.ts";
 import { findEdits } from "./find-edits.ts";
 
 /** Creates an edition in a subdirectory of a repository. */
@@ -92,4 +92,14 @@ it("needs a full build for a merge whose first parent isn't the published branch
     git("merge", "topic");
   };
   expect(follow(pull)).toBeUndefined();
+});
+
+it("notices a page that was added after the snapshot", () => {
+  const { dir } = createEdition();
+  const has = (...files: string[]) =>
+    hasFiles(
+      takeSnapshot([dir])!,
+      files.map((file) => ({ dir, file })),
+    );
+  expect([has("pages/a.md", "pages/b.md"), has("pages/a.md", "pages/c.md")]).toEqual([true, false]);
 });

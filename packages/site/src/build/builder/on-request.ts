@@ -8,7 +8,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { ScriptBundle } from "../bundles/bundle-scripts.ts";
 import type { SiteBook } from "../data/site-book.ts";
-import { takeSnapshot } from "./edition-snapshot.ts";
+import { hasFiles, takeSnapshot } from "./edition-snapshot.ts";
 import type { Snapshot } from "./edition-snapshot.ts";
 import { findEdits } from "./find-edits.ts";
 import { ModuleReloader } from "./module-reloader.ts";
@@ -56,6 +56,8 @@ async function openBuild(): Promise<SiteBuild> {
       const edition = reloadScript === undefined ? undefined : process.env["FIELDBOOK_EDITION"];
       snapshot = edition ? takeSnapshot((await import("@fieldbook/content")).listChainDirs(edition)) : undefined;
       book = await readBookForBuild();
+      // A page that was added during the read, and is deleted later, would be in neither of the next edit's snapshots.
+      if (snapshot !== undefined && !hasFiles(snapshot, book.edition?.records?.values() ?? [])) snapshot = undefined;
       parser?.stop();
       const { formatWarning } = await import("@fieldbook/content");
       const { formatNotices } = await import("@fieldbook/content/browser");
