@@ -65,7 +65,7 @@ export interface SiteBook extends Book {
   readonly pages: readonly Chapter[];
   /** Results with the edition's numbers, by claim ID. */
   readonly here: ReadonlyMap<string, EditionClaim>;
-  /** The IDs of the claims that the edition adds, changes, or removes. */
+  /** The IDs of the claims that the edition adds, changes, or removes, and their former IDs, which a page can use. */
   readonly changedClaims: readonly string[];
   readonly lookups: Lookups;
   readonly questions: SectionQuestions;
@@ -160,9 +160,9 @@ export async function readSiteBook(
     edition,
     pages: edition?.pages ?? [],
     here: editionClaims,
-    changedClaims: [...new Set([...stockClaims.keys(), ...claimsById.keys()])].filter(
-      (id) => editionClaims.has(id) || claimsById.get(id) !== stockClaims.get(id),
-    ),
+    changedClaims: [...new Set([...stockClaims.keys(), ...claimsById.keys()])]
+      .filter((id) => editionClaims.has(id) || claimsById.get(id) !== stockClaims.get(id))
+      .flatMap((id) => [id].concat(stockClaims.get(id)?.formerly ?? [])),
     lookups: loadLookups(book),
     questions: readSectionQuestions(
       bookDir,
