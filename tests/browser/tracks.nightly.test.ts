@@ -137,11 +137,14 @@ describe.skipIf(whyNoChromium !== undefined)("a track on a team server", { timeo
       .toContain("fieldbook-pass:");
   });
 
-  it("keeps a link's pass through SSO, without sending it to any server", async () => {
+  it("keeps a link's pass through SSO and a canceled attempt, without sending it to any server", async () => {
     const page = await openSignedOut(printLink());
     const requests: string[] = [];
     page.on("request", (request) => requests.push(request.url().replace(/#.*/, "")));
-    await page.getByRole("link", { name: "Sign in with your organization" }).click();
+    const signIn = page.getByRole("link", { name: "Sign in with your organization" });
+    await signIn.click();
+    await page.getByRole("link", { name: "Cancel" }).click();
+    await signIn.click();
     await page.locator('[name="login"]').fill("bob");
     await page.locator('[name="password"]').fill("any");
     await click(page, "Sign-in");
