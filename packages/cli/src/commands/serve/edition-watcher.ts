@@ -1,14 +1,22 @@
+import { queryGit } from "@fieldbook/processes/git";
 import { watchSources } from "@fieldbook/site/builder";
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
+import { resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { listEditionDirs } from "../../edition-dirs.ts";
 
-/** Tracks the changes to an edition and its bases. */
+/** Returns the file that Git appends to whenever HEAD moves. A new repository doesn't have it until its first commit. */
+const locateReflog = (dir: string): string =>
+  resolve(dir, queryGit(dir, "rev-parse", "--git-path", "logs/HEAD") ?? ".git/logs/HEAD");
+
+/** Tracks the changes to the files and commits of an edition and its bases. */
 export class EditionWatcher {
   readonly #edition: string | undefined;
   readonly #quietMs: number;
   #hasChanged = false;
   #watched = "";
+  #reflogs: readonly string[] = [];
+  #reflogSizes = "";
   #stopWatching = (): void => {};
 
   /** @param quietMs A pull changes many files, so wait until none has changed for this long. */
@@ -16,6 +24,7 @@ export class EditionWatcher {
     this.#edition = edition;
     this.#quietMs = quietMs;
     this.#followDirs();
+    this.#followCommits();
   }
 
   /**
@@ -27,7 +36,7 @@ export class EditionWatcher {
     const deadline = performance.now() + timeoutMs;
     let isPending = false;
     while (!signal.aborted) {
-      const isChanging = this.#followDirs() || this.#hasChanged;
+      const isChanging = [this.#followDirs(), this.#followCommits(), this.#hasChanged].includes(true);
       this.#hasChanged = false;
       if ((isPending || performance.now() >= deadline) && !isChanging) return true;
       isPending = isChanging;
@@ -36,7 +45,7 @@ export class EditionWatcher {
     return false;
   }
 
-  /** Whether anything has changed since `waitForChange` last returned. */
+  /** Whether a file has changed since `waitForChange` last returned. */
   get hasChanged(): boolean {
     return this.#hasChanged;
   }
@@ -57,6 +66,16 @@ export class EditionWatcher {
     this.#watched = watched;
     this.#stopWatching();
     this.#stopWatching = watchSources(dirs, () => (this.#hasChanged = true));
+    this.#reflogs = dirs.map(locateReflog);
     return true;
+  }
+
+  /** Committing a saved edit changes the page's date, but no file. Returns whether HEAD has moved. */
+  #followCommits(): boolean {
+    const before = this.#reflogSizes;
+    // This also skips a repository that the server isn't allowed to read.
+    const readable = this.#reflogs.filter(existsSync);
+    this.#reflogSizes = readable.map((path) => statSync(path, { throwIfNoEntry: false })?.size).join();
+    return this.#reflogSizes !== before;
   }
 }

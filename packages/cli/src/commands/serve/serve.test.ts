@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { requireGit } from "@fieldbook/processes/git";
 import { listenWith } from "@fieldbook/server/serve";
 import { expect, it, onTestFinished } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -129,4 +130,20 @@ it("notices edits to a base, and keeps watching a directory that was replaced", 
     change();
     expect(await watcher.waitForChange(AbortSignal.timeout(30_000))).toBe(true);
   }
+});
+
+it("notices a commit that changes no file, but not a fetch or a staged file", async () => {
+  const edition = createEdition("repository/handbook");
+  const git = (...args: string[]) =>
+    requireGit(dirname(edition), ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...args]);
+  git("init");
+  const watcher = new EditionWatcher(edition, 20);
+  onTestFinished(() => watcher.close());
+  git("commit", "--allow-empty", "--message=Start");
+  expect(await watcher.waitForChange(AbortSignal.timeout(30_000))).toBe(true);
+  git("fetch", ".");
+  git("add", ".");
+  expect(await watcher.waitForChange(AbortSignal.timeout(150))).toBe(false);
+  git("commit", "--message=Add the edition");
+  expect(await watcher.waitForChange(AbortSignal.timeout(30_000))).toBe(true);
 });
