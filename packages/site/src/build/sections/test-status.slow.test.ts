@@ -1,7 +1,7 @@
 import { bookDir } from "@fieldbook/book/dir";
 import { dueItems, listAnswerPages } from "@fieldbook/content";
 import { listSearchEntries } from "@fieldbook/content/browser";
-import { EditionDir, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
+import { EditionDir, IncidentFinder, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
 import type { ValidTest } from "@fieldbook/content/runbook-tests";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ function write(file: string, text: string): void {
 }
 
 function writePassed(file: string, text: string, versions?: string): void {
-  const { digest } = readRunbookTest(new EditionDir(dir), file, text, bookDir) as ValidTest;
+  const { digest } = readRunbookTest(new IncidentFinder(new EditionDir(dir), bookDir), file, text) as ValidTest;
   write(file, setPass(text, { on: "2027-01-05", skipped: [2, 3], restored: 1, with: versions, of: digest }, file));
 }
 

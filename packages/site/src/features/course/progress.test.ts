@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
 import { exportProgress, importProgress, resetProgress } from "./progress-file.ts";
-import { isDone, findNextStep, getMarkKey, setDone } from "./progress.ts";
+import { isDone, findNextStep, getMarkKey, setDone, watchProgress } from "./progress.ts";
 import { markDoneIfAnswered } from "../upgrade/answered-claims.ts";
 import { buildMeter, formatMinutes } from "./resume-data.ts";
 
@@ -31,6 +31,20 @@ const legacyProgress = {
 };
 
 describe("progress", () => {
+  it("renders once for changes that are stored together, and again for a later one", async () => {
+    useStorage(createMemoryStorage());
+    const target = new EventTarget();
+    vi.stubGlobal("addEventListener", target.addEventListener.bind(target));
+    vi.stubGlobal("dispatchEvent", target.dispatchEvent.bind(target));
+    const counts: number[] = [];
+    watchProgress(() => void counts.push(listDoneSteps().length));
+    for (const { key } of steps) setDone(key, true);
+    await Promise.resolve();
+    setDone("lab:raft", false);
+    await Promise.resolve();
+    expect(counts).toEqual([0, 5, 4]);
+  });
+
   it("counts progress saved before the course existed", () => {
     useStorage(createMemoryStorage(legacyProgress));
     markDoneIfAnswered(getMarkKey("chapter:a/one"), ["first", "second"]);

@@ -84,13 +84,19 @@ export function findNextStep<Step extends Pick<ResumeStep, "key" | "isCore">>(
 
 /** Calls `render` now and whenever progress may have changed, in this tab or another. */
 export function watchProgress(render: () => void): void {
+  let isQueued = false;
+  const renderQueued = (): void => {
+    isQueued = false;
+    render();
+  };
   addEventListener(storedEvent, (event) => {
     const key = (event as CustomEvent<string>).detail;
     // Solving an exercise or finishing a drill counts, even if the reader unchecked it earlier.
     for (const [kind, prefix] of recordPrefixes)
       if (key.startsWith(prefix)) deleteItem(getMarkKey(kind + key.slice(prefix.length)));
-    // Deferred, because rendering can store a key too.
-    queueMicrotask(render);
+    // Deferred, because rendering can store a key too. A link with many passes only renders once.
+    if (!isQueued) queueMicrotask(renderQueued);
+    isQueued = true;
   });
   addEventListener("storage", render);
   addEventListener("pageshow", render);
