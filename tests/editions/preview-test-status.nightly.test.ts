@@ -1,5 +1,5 @@
 import { bookDir } from "@fieldbook/book/dir";
-import { EditionDir, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
+import { EditionDir, IncidentFinder, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
 import type { ValidTest } from "@fieldbook/content/runbook-tests";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,7 +18,7 @@ it("drops a runbook's pass when any of its incident's files changes", { timeout:
   const blocks = ["on=ours files=queue", "setup", "request"].map((options) => `~~~sh fault ${options}\ntrue\n~~~\n`);
   write("pages/stuck.md", `## Alert\n\nJobs hang.\n\n${blocks.join("\n")}`);
   const [runbook, text] = ["pages/fix.md", "---\ntestedBy: stuck\n---\n\n~~~sh\nfix\n~~~\n"];
-  const { digest } = readRunbookTest(new EditionDir(dir), runbook, text, bookDir) as ValidTest;
+  const { digest } = readRunbookTest(new IncidentFinder(new EditionDir(dir), bookDir), runbook, text) as ValidTest;
   write(runbook, setPass(text, { on: "2027-01-05", skipped: [], restored: 1, of: digest }, runbook));
 
   const url = await startPreview(dir);

@@ -1,4 +1,4 @@
-import { EditionDir, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
+import { EditionDir, IncidentFinder, readRunbookTest, setPass } from "@fieldbook/content/runbook-tests";
 import type { ValidTest } from "@fieldbook/content/runbook-tests";
 import { sourceDir } from "@fieldbook/installation";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -12,7 +12,11 @@ const runbook = "---\ntestedBy: redis-full\n---\n\nFree some memory.\n\n~~~sh\nf
 it("prints the status of a tested chapter and a tested answer", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-printed-status-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const { digest } = readRunbookTest(new EditionDir(dir), "a.md", runbook, join(sourceDir, "book")) as ValidTest;
+  const { digest } = readRunbookTest(
+    new IncidentFinder(new EditionDir(dir), join(sourceDir, "book")),
+    "a.md",
+    runbook,
+  ) as ValidTest;
   const record = (on: string): string => setPass(runbook, { on, skipped: [2], restored: 1, of: digest }, "a.md");
   const files = {
     "edition.yaml": "title: Ours\nowner: Us\nbase: fieldbook\npages: [{ add: operate/memory, why: Ours. }]\n",

@@ -15,6 +15,7 @@ import { hashContent, toCanonicalText } from "../parse/canonical-text.ts";
 import type { Merge } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
+import { IncidentFinder } from "../runbook-tests/find-incident.ts";
 import { readRunbookTest } from "../runbook-tests/runbook-test.ts";
 import type { RunbookTest } from "../runbook-tests/runbook-test.ts";
 import { labelIfUntested } from "../runbook-tests/untested-label.ts";
@@ -83,6 +84,7 @@ export class PageReader {
   /** The `company` and `owner` of this edition and its bases. */
   readonly companies: readonly string[];
   readonly #bookDir: string;
+  readonly #incidentFinders = new Map<EditionDir, IncidentFinder>();
 
   constructor(companies: readonly string[], bookDir: string) {
     this.companies = companies;
@@ -180,13 +182,19 @@ export class PageReader {
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
     this.hasDiagrams ||= hasDiagrams;
     markFullSizeImages(tree);
-    const test = isSkipped ? undefined : readRunbookTest(dir, file, original, this.#bookDir);
+    const test = isSkipped ? undefined : readRunbookTest(this.#getIncidentFinder(dir), file, original);
     if (test !== undefined) {
       this.tests.set(source.path, test);
       rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));
     }
     this.warnings.push(...(test?.problems ?? []));
     return { tree, context, frontMatter, facts, original, visible: visible.text, hasDiagrams };
+  }
+
+  #getIncidentFinder(dir: EditionDir): IncidentFinder {
+    const finder = this.#incidentFinders.get(dir) ?? new IncidentFinder(dir, this.#bookDir);
+    this.#incidentFinders.set(dir, finder);
+    return finder;
   }
 
   #readImage(image: Image, { source, dir }: DirectiveContext, isInLink: boolean): RootContent {

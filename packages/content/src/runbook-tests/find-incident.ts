@@ -10,59 +10,111 @@ import type { IncidentFile } from "../extract/incident-file.ts";
 import { listStockRehearsals, readStoredResult } from "../extract/rehearsals.ts";
 import { findPageFile } from "../pages/page-ids.ts";
 import { isUnpublished } from "../pages/unpublished.ts";
+import { fingerprintIncident } from "./test-digest.ts";
 
+/** It doesn't hold the incident itself, whose `files=` can have 20 MB. */
 export interface TestIncident {
   /** A stock incident's name, or a page's path in `pages/` without its extension. */
   readonly name: string;
   readonly variations: number;
-  /** Absent for a stock incident. Its `path` is relative to the edition's directory. */
-  readonly file?: IncidentFile;
+  /** Changes whenever the incident may run differently. */
+  readonly fingerprint: string;
+  /** Its path in the edition. Absent for a stock incident. */
+  readonly file?: string;
   /** That file's path for messages, which starts with its edition's name. */
   readonly pagePath?: string;
 }
 
+/** The reason that a name doesn't lead to an incident. */
+type Problem = Pick<ContentError, "problem" | "hint">;
+
 const toName = (file: string): string => file.replace(/^pages\//, "").replace(/\.\w+$/, "");
 
-/** Whether a name is a stock incident's, or that of a page with a `fault` block. */
-export function namesIncident(name: string, dir: EditionDir, bookDir: string): boolean {
-  if (listStockRehearsals(bookDir).includes(name)) return true;
-  const file = findPageFile(name, dir.listPages().pages);
-  return file !== undefined && hasIncidentScript(dir.scan(file));
+const loadPage = (dir: EditionDir, file: string): IncidentFile =>
+  loadIncidentFile(dir.read(file), file, join(dir.path, file));
+
+/**
+ * Lists an edition's pages once, and reads each incident once, however many runbooks name it. It doesn't notice later
+ * changes, so create one for each reading of the edition.
+ */
+export class IncidentFinder {
+  readonly dir: EditionDir;
+  readonly #bookDir: string;
+  /** By the name in `testedBy`. */
+  readonly #results = new Map<string, TestIncident | Problem>();
+  #pages: readonly string[] | undefined;
+  #publishedNames: readonly string[] | undefined;
+
+  constructor(dir: EditionDir, bookDir: string) {
+    this.dir = dir;
+    this.#bookDir = bookDir;
+  }
+
+  /** Whether a name is a stock incident's, or that of a page with a `fault` block. */
+  has(name: string): boolean {
+    if (listStockRehearsals(this.#bookDir).includes(name)) return true;
+    const file = findPageFile(name, this.#listPages());
+    return file !== undefined && hasIncidentScript(this.dir.scan(file));
+  }
+
+  /**
+   * Like `fieldbook rehearse`, this prefers a stock incident. It only looks in the runbook's own edition, so that a
+   * test never runs a file from somewhere else.
+   *
+   * @throws ContentError at `location`, if there's no such incident, or if it can't be played
+   */
+  find(name: unknown, location: SourceLocation): TestIncident {
+    if (typeof name !== "string" || name.trim() === "") {
+      const hint = "Name one incident, as in testedBy: redis-full, or testedBy: postmortems/locked-table.";
+      throw new ContentError(location, "testedBy isn't the name of an incident.", hint);
+    }
+    const result = this.#results.get(name) ?? this.#read(name);
+    this.#results.set(name, result);
+    if ("problem" in result) throw new ContentError(location, result.problem, result.hint);
+    return result;
+  }
+
+  #listPages(): readonly string[] {
+    return (this.#pages ??= this.dir.listPages().pages);
+  }
+
+  #read(name: string): TestIncident | Problem {
+    const { dir } = this;
+    const stockNames = listStockRehearsals(this.#bookDir);
+    if (stockNames.includes(name)) {
+      const { variations } = readStoredResult(this.#bookDir, name)!.card;
+      return { name, variations, fingerprint: fingerprintIncident(name) };
+    }
+    const file = findPageFile(name, this.#listPages());
+    if (file === undefined) {
+      // A team server can post this warning in a thread, so it mustn't name a draft.
+      this.#publishedNames ??= this.#listPages()
+        .filter((page) => hasIncidentScript(dir.scan(page)) && !isUnpublished(dir, page))
+        .map(toName);
+      const suggestion = suggestNames(name, [...stockNames, ...this.#publishedNames]);
+      const hint = `Use a stock incident's name, or a page's path in pages/. ${suggestion}`;
+      return { problem: `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint };
+    }
+    try {
+      const fingerprint = fingerprintIncident(loadPage(dir, file));
+      return { name: toName(file), variations: 1, fingerprint, file, pagePath: dir.resolvePath(file) };
+    } catch (error) {
+      if (!(error instanceof ContentError)) throw error;
+      const problem = `testedBy names ${file}, which can't be played (line ${error.line}). ${error.problem}`;
+      return { problem, hint: error.hint };
+    }
+  }
 }
 
 /**
- * Like `fieldbook rehearse`, this prefers a stock incident. It only looks in the runbook's own edition, so that a test
- * never runs a file from somewhere else.
+ * Returns the incident to run a test against: a stock incident's name, or a page with its files.
  *
- * @throws ContentError at `location`, if there's no such incident, or if it can't be played
+ * @throws ContentError if it has changed since it was found, because a pass would be recorded for the earlier version
  */
-export function findTestIncident(
-  name: unknown,
-  location: SourceLocation,
-  dir: EditionDir,
-  bookDir: string,
-): TestIncident {
-  if (typeof name !== "string" || name.trim() === "") {
-    const hint = "Name one incident, as in testedBy: redis-full, or testedBy: postmortems/locked-table.";
-    throw new ContentError(location, "testedBy isn't the name of an incident.", hint);
-  }
-  const stockNames = listStockRehearsals(bookDir);
-  if (stockNames.includes(name)) return { name, variations: readStoredResult(bookDir, name)!.card.variations };
-  const { pages } = dir.listPages();
-  const file = findPageFile(name, pages);
-  if (file === undefined) {
-    // A team server can post this warning in a thread, so it mustn't name a draft.
-    const published = pages.filter((page) => hasIncidentScript(dir.scan(page)) && !isUnpublished(dir, page));
-    const suggestion = suggestNames(name, [...stockNames, ...published.map(toName)]);
-    const hint = `Use a stock incident's name, or a page's path in pages/. ${suggestion}`;
-    throw new ContentError(location, `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint);
-  }
-  try {
-    const loaded = loadIncidentFile(dir.read(file), file, join(dir.path, file));
-    return { name: toName(file), variations: 1, file: loaded, pagePath: dir.resolvePath(file) };
-  } catch (error) {
-    if (!(error instanceof ContentError)) throw error;
-    const problem = `testedBy names ${file}, which can't be played (line ${error.line}). ${error.problem}`;
-    throw new ContentError(location, problem, error.hint);
-  }
+export function loadTestIncident(dir: EditionDir, { name, file, fingerprint }: TestIncident): IncidentFile | string {
+  if (file === undefined) return name;
+  const loaded = loadPage(dir, file);
+  if (fingerprintIncident(loaded) === fingerprint) return loaded;
+  const location = { path: dir.resolvePath(file), line: loaded.faultLine };
+  throw new ContentError(location, "This incident changed after the tests started.", "Run them again.");
 }

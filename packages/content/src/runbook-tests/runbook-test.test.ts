@@ -12,11 +12,12 @@ import {
   write,
   writeEdition,
 } from "../editions/edition.fixture.ts";
+import { IncidentFinder } from "./find-incident.ts";
 import type { TestStatus } from "./page-test.ts";
 import { setPass } from "./pass-record.ts";
 import { readRunbookTest } from "./runbook-test.ts";
 import type { RunbookTest, ValidTest } from "./runbook-test.ts";
-import { computeTestDigest } from "./test-digest.ts";
+import { fingerprintIncident } from "./test-digest.ts";
 
 useEdition();
 
@@ -70,7 +71,7 @@ a: b
 
 const file = "pages/unlock.md";
 const read = (text: string): RunbookTest | undefined =>
-  readRunbookTest(new EditionDir(paths.dir), file, text, paths.book);
+  readRunbookTest(new IncidentFinder(new EditionDir(paths.dir), paths.book), file, text);
 
 function record(text: string, counts = {}): string {
   const { digest } = read(text) as ValidTest;
@@ -153,7 +154,7 @@ it("drops a pass against another stock incident", () => {
 });
 
 it("drops a pass against a stock incident after an upgrade", () => {
-  expect(computeTestDigest([], "redis-full", "1.0.0")).not.toBe(computeTestDigest([], "redis-full", "1.0.1"));
+  expect(fingerprintIncident("redis-full", "1.0.0")).not.toBe(fingerprintIncident("redis-full", "1.0.1"));
 });
 
 it("keeps the passes that an earlier release recorded against a team's incident", () => {
@@ -213,7 +214,7 @@ it.each(["tested_by: Ada Lovelace", "Tested by: notes", "qa:\n  testedBy: ada"])
 
 it("prefers the file that has the exact name", () => {
   write("pages/postmortems/locked.markdown", "# Not an incident\n");
-  expect(read(runbook)).toMatchObject({ incident: { file: { path: "pages/postmortems/locked.md" } } });
+  expect(read(runbook)).toMatchObject({ incident: { file: "pages/postmortems/locked.md" } });
 });
 
 it("doesn't suggest a draft's name", () => {

@@ -1,14 +1,12 @@
 /** Reads the test that a runbook declares with `testedBy`, and decides whether its recorded pass still counts. */
 import { isDeepStrictEqual } from "node:util";
 import { ContentError } from "../content-error.ts";
-import type { EditionDir } from "../editions/edition-dir.ts";
 import { readRunbookPage } from "../extract/runbook-page.ts";
 import { isQueryBlock } from "../extract/runbook-steps.ts";
 import type { RunbookStep } from "../extract/runbook-steps.ts";
 import { splitPage } from "../pages/page-front-matter.ts";
 import { PageSource } from "../pages/page-source.ts";
-import { findTestIncident, namesIncident } from "./find-incident.ts";
-import type { TestIncident } from "./find-incident.ts";
+import type { IncidentFinder, TestIncident } from "./find-incident.ts";
 import { parsePass } from "./pass-record.ts";
 import type { PassRecord } from "./pass-record.ts";
 import { computeTestDigest } from "./test-digest.ts";
@@ -85,15 +83,15 @@ function findPassProblem(pass: PassRecord | undefined, { digest, steps, incident
 }
 
 /** Returns `undefined` if the page doesn't ask for a test. This never runs a block. */
-export function readRunbookTest(dir: EditionDir, file: string, text: string, bookDir: string): RunbookTest | undefined {
+export function readRunbookTest(incidents: IncidentFinder, file: string, text: string): RunbookTest | undefined {
   if (!/tested[-_ ]?by/i.test(text)) return undefined;
-  const path = dir.resolvePath(file);
+  const path = incidents.dir.resolvePath(file);
   const { test } = splitPage(text, new PageSource(file, path, []));
   const keyLines = listKeyLines(text);
   const toInvalid = (problem: ContentError): InvalidTest => ({ file, state: "invalid", problems: [problem] });
   if (test === undefined) {
     // Ignoring a mistake would leave a runbook untested, but "tested_by: Ada" is another tool's key.
-    const { line } = keyLines.find(({ value }) => namesIncident(value, dir, bookDir)) ?? {};
+    const { line } = keyLines.find(({ value }) => incidents.has(value)) ?? {};
     if (line === undefined) return undefined;
     const hint = 'Write "testedBy: INCIDENT", without indenting it, in front matter that starts with --- on line 1.';
     return toInvalid(
@@ -103,13 +101,13 @@ export function readRunbookTest(dir: EditionDir, file: string, text: string, boo
   const location = { path, line: keyLines[0]?.line ?? 1 };
   let incident: TestIncident;
   try {
-    incident = findTestIncident(test.testedBy, location, dir, bookDir);
+    incident = incidents.find(test.testedBy, location);
   } catch (error) {
     if (error instanceof ContentError) return toInvalid(error);
     throw error;
   }
   const { blocks } = readRunbookPage(text, path);
-  const digest = computeTestDigest(blocks, incident.file ?? incident.name);
+  const digest = computeTestDigest(blocks, incident.fingerprint);
   const facts = { incident, digest, steps: listSteps(blocks, incident) };
   const pass = parsePass(test.passed);
   const problem = test.passed === undefined ? undefined : findPassProblem(pass, facts);

@@ -1,6 +1,7 @@
 /** Identifies what a runbook's test depends on, so that a pass only counts for what was run. */
 import { version } from "@fieldbook/installation/release";
 import { createHash } from "node:crypto";
+import type { BundledFile } from "../extract/incident-dir.ts";
 import type { IncidentFile } from "../extract/incident-file.ts";
 import type { RunbookStep } from "../extract/runbook-steps.ts";
 
@@ -25,7 +26,7 @@ const ignoredKeys = new Set([
   "faultLine",
 ]);
 
-/** Sorts an object's keys and drops the ones that don't affect a run. A file's path in `files=` does. */
+/** Sorts an object's keys and drops the ones that don't affect a run. */
 const normalize = (value: object): unknown =>
   Object.entries(value)
     .filter(([key, item]) => !ignoredKeys.has(key) && item !== undefined)
@@ -35,19 +36,30 @@ const normalize = (value: object): unknown =>
       typeof item === "object" && item !== null && !Array.isArray(item) ? normalize(item) : item,
     ]);
 
+function hashFiles(files: readonly BundledFile[]): string {
+  const hash = createHash("sha256");
+  // Base64 has no brackets, so a file's content can't be mistaken for the next one's name.
+  for (const { base64, ...details } of files) hash.update(JSON.stringify([details])).update(base64);
+  return hash.digest("hex");
+}
+
 /**
- * Hashes every block of a runbook, with its marks, expectations, and advice, and the incident's scripts, options, and
- * files. Rewording any other text, or renaming either file, doesn't change it.
+ * Describes an incident's scripts and options, and a hash of its files. Rewording any other text, or renaming its page,
+ * doesn't change the result.
  *
  * @param incident A team's file, or the name of a stock incident, which can change with any release.
  */
-export const computeTestDigest = (
-  blocks: readonly RunbookStep[],
-  incident: IncidentFile | string,
-  release = version,
-): string =>
+export const fingerprintIncident = (incident: IncidentFile | string, release = version): string =>
+  JSON.stringify(
+    typeof incident === "string"
+      ? [incident, release]
+      : normalize({ ...incident, files: incident.files && hashFiles(incident.files) }),
+  );
+
+/** Hashes every block of a runbook, with its marks, expectations, and advice, and its incident's fingerprint. */
+export const computeTestDigest = (blocks: readonly RunbookStep[], fingerprint: string): string =>
   createHash("sha256")
     .update(JSON.stringify(blocks.map(describeBlock)))
-    .update(JSON.stringify(typeof incident === "string" ? [incident, release] : normalize(incident)))
+    .update(fingerprint)
     .digest("hex")
     .slice(0, 16);

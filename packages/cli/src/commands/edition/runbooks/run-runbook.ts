@@ -1,5 +1,7 @@
 /** Runs one of an edition's runbooks as `fieldbook rehearse --runbook` would, natively or in a container. */
-import type { ValidTest } from "@fieldbook/content/runbook-tests";
+import { ContentError } from "@fieldbook/content";
+import { loadTestIncident } from "@fieldbook/content/runbook-tests";
+import type { EditionDir, ValidTest } from "@fieldbook/content/runbook-tests";
 import { assertCanRun, findSyntaxErrors, loadIncident, UnsupportedMachineError } from "@fieldbook/rehearse";
 import type { Environment } from "../../../command-line.ts";
 import { describeError, isUserError } from "../../../terminal.ts";
@@ -31,14 +33,21 @@ async function runNatively(
 
 /** Prints the report on each variation as it ends. */
 export async function runRunbook(
+  dir: EditionDir,
   { file, incident, markdown }: ValidTest & { readonly markdown: string },
   usesContainer: boolean,
   terminal: Terminal,
   environment: Environment,
 ): Promise<RunResult> {
-  const [syntaxError] = incident.file === undefined ? [] : findSyntaxErrors(incident.file);
+  let source: Task["incident"];
+  try {
+    source = loadTestIncident(dir, incident);
+  } catch (error) {
+    if (!(error instanceof ContentError)) throw error;
+    return { error: error.message };
+  }
+  const [syntaxError] = typeof source === "string" ? [] : findSyntaxErrors(source);
   if (syntaxError !== undefined) return { error: syntaxError.message };
-  const source = incident.file ?? incident.name;
   const seeds = [...loadIncident(source).complications.keys()];
   const task = { incident: source, seeds, options: { hasTraffic: false }, runbook: { name: file, markdown } };
   if (!usesContainer) return runNatively(task, terminal);

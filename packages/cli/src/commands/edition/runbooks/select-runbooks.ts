@@ -1,7 +1,7 @@
 /** Finds the runbooks that `fieldbook edition test` runs, without building the edition. */
 import { bookDir } from "@fieldbook/book/dir";
 import { ContentError } from "@fieldbook/content";
-import { readRunbookTest } from "@fieldbook/content/runbook-tests";
+import { IncidentFinder, readRunbookTest } from "@fieldbook/content/runbook-tests";
 import type { EditionDir, RunbookTest } from "@fieldbook/content/runbook-tests";
 import { suggestNames } from "@fieldbook/input";
 import { posix, relative, resolve } from "node:path";
@@ -12,12 +12,14 @@ export type SelectedRunbook = RunbookTest & { readonly markdown: string };
 
 const withoutExtension = (file: string): string => file.replace(/\.\w+$/u, "");
 
-function readRunbook(dir: EditionDir, file: string): SelectedRunbook | undefined {
+function readRunbook(incidents: IncidentFinder, file: string): SelectedRunbook | undefined {
   // `scan` accepts any encoding, so an unreadable page only matters if it has a test.
-  if (readRunbookTest(dir, file, dir.scan(file), bookDir) === undefined) return undefined;
+  const scanned = incidents.dir.scan(file);
+  const test = readRunbookTest(incidents, file, scanned);
+  if (test === undefined) return undefined;
   try {
-    const markdown = dir.read(file);
-    return { ...readRunbookTest(dir, file, markdown, bookDir)!, markdown };
+    const markdown = incidents.dir.read(file);
+    return { ...(markdown === scanned ? test : readRunbookTest(incidents, file, markdown)!), markdown };
   } catch (error) {
     if (!(error instanceof ContentError)) throw error;
     return { file, state: "invalid", problems: [error], markdown: "" };
@@ -45,8 +47,9 @@ const howToAdd = "To pair a runbook with an incident, add a line such as `tested
  */
 export function selectRunbooks(dir: EditionDir, names: readonly string[]): readonly SelectedRunbook[] {
   const files = [...dir.listPages().pages, ...dir.listAnswers().filter((file) => dir.has(file))];
+  const incidents = new IncidentFinder(dir, bookDir);
   const select = (chosen: readonly string[], name: string): readonly SelectedRunbook[] => {
-    const runbooks = chosen.flatMap((file) => readRunbook(dir, file) ?? []);
+    const runbooks = chosen.flatMap((file) => readRunbook(incidents, file) ?? []);
     if (runbooks.length === 0) throw new UserError(`There's nothing to test in ${name}. ${howToAdd}`);
     return runbooks;
   };

@@ -79,6 +79,22 @@ it("keeps an edit made during the run, and records the pass for the steps that r
   expect((await runTest(passed, [dir])).out).toContain("To show this pass on the page");
 });
 
+it("records no pass against an incident that changed before the runbook's turn", async () => {
+  const incident = "## Alert\n\nIt's down.\n\n~~~sh fault\nlock\n~~~\n";
+  const own = runbook.replace("redis-full", "outage");
+  const { dir, read } = createEdition({
+    "pages/outage.md": incident,
+    "pages/ops/memory.md": own,
+    "pages/second.md": own,
+    "easier.txt": incident.replace("lock", "true"),
+  });
+  const { code, out } = await runTest(passed, [dir, "--record"], {
+    exec: `cp '${dir}/easier.txt' '${dir}/pages/outage.md'`,
+  });
+  expect([code, out]).toEqual([2, expect.stringContaining("outage.md:5: This incident changed")]);
+  expect([read(), read("pages/second.md")]).toEqual([expect.stringContaining("passed:"), own]);
+});
+
 it.each([
   ["a failure", failed, 1, "Failed in 1 of 2 variations."],
   ["a failed step", failedStep, 2, "No verdict. The step on line 7 failed."],

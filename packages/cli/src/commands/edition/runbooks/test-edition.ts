@@ -63,7 +63,7 @@ async function findOutcome(
   const finish = (judgment: Judgment): Outcome =>
     options.record ? updateRecord(dir, runbook.file, judgment) : compareRecord(runbook, judgment);
   if (runbook.state === "invalid") return finish({ verdict: "unknown", message: runbook.problems[0]!.message });
-  const result = await runRunbook(runbook, options.container === true, terminal, environment);
+  const result = await runRunbook(dir, runbook, options.container === true, terminal, environment);
   const judgment = judgeRun(runbook, result, new Date().toISOString().slice(0, 10));
   // A machine that can't start the sandbox says nothing about the runbook.
   return result.isUnsupported === true ? { ...judgment, record: "unchanged" } : finish(judgment);
