@@ -74,8 +74,10 @@ export class EditionDir {
 
   #decode(file: string, decode: (bytes: Uint8Array, path: string) => string): string {
     const path = this.resolvePath(file);
-    this.assertNoSymlink(file);
-    if (!this.has(file)) throw new ContentError({ path, line: 1 }, "The file is missing.", "Create it.");
+    if (!this.has(file)) {
+      this.assertNoSymlink(file);
+      throw new ContentError({ path, line: 1 }, "The file is missing.", "Create it.");
+    }
     try {
       return decode(readFileSync(join(this.path, file)), path);
     } catch (error) {
@@ -116,7 +118,8 @@ export class EditionDir {
     const symlinks: string[] = [];
     const others: string[] = [];
     const visit = (file: string): void => {
-      const stats = this.#stat(file);
+      // The walk has already checked the directories on the way.
+      const stats = this.#statEntry(join(this.path, posix.dirname(file)), posix.basename(file));
       if (stats?.isDirectory() === true) for (const entry of this.list(file)) visit(entry);
       else if (stats?.isFile() === true) (pageFile.test(file) ? pages : others).push(file);
       else if (stats?.isSymbolicLink() === true && (pageFile.test(file) || posix.extname(file) === ""))
@@ -132,19 +135,28 @@ export class EditionDir {
    * @throws ContentError if a directory in the path can't be entered
    */
   #stat(file: string): Stats | undefined {
-    const names = posix.normalize(file).split("/");
-    // The file system rejects these with an error.
-    if (names.some((name) => name === ".." || name.includes("\0") || Buffer.byteLength(name) > 255)) return undefined;
     let path = this.path;
     let stats: Stats | undefined;
-    this.#assertAccess(path, constants.X_OK);
-    for (const name of names) {
+    for (const name of posix.normalize(file).split("/")) {
       if (stats?.isDirectory() === false) return stats.isSymbolicLink() ? stats : undefined;
-      stats = lstatSync((path = join(path, name)), { throwIfNoEntry: false });
+      stats = this.#statEntry(path, name);
       if (stats === undefined) return undefined;
-      if (stats.isDirectory()) this.#assertAccess(path, constants.X_OK);
+      path = join(path, name);
     }
+    if (stats?.isDirectory() === true) this.#assertAccess(path, constants.X_OK);
     return stats;
+  }
+
+  /** @throws ContentError if the directory can't be entered */
+  #statEntry(dir: string, name: string): Stats | undefined {
+    // The first would leave the edition, and the file system rejects the others with an error.
+    if (name === ".." || name.includes("\0") || Buffer.byteLength(name) > 255) return undefined;
+    try {
+      return lstatSync(join(dir, name), { throwIfNoEntry: false });
+    } catch (error) {
+      this.#assertAccess(dir, constants.X_OK);
+      throw error;
+    }
   }
 
   #assertAccess(path: string, mode: number): void {

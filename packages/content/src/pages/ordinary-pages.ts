@@ -114,9 +114,10 @@ function listFiles(layers: readonly PageLayer[], reader: PageReader): Map<string
         notices.push(`${dir.resolvePath(file)}: This file isn't published, because files= in ${incident} has it.`);
         continue;
       }
-      if (dir.getSize(file) <= sizeLimits.page && unpublished.leaveOut(dir, file)) continue;
+      const fits = dir.getSize(file) <= sizeLimits.page;
+      if (fits && unpublished.leaveOut(dir, file)) continue;
       if (/\.mdx$/i.test(file)) skip(file, "An MDX page is code", "Rename it to .md, and remove its components.");
-      else if (dir.getSize(file) <= sizeLimits.page) files.set(file, dir);
+      else if (fits) files.set(file, dir);
       else skip(file, `This page is larger than ${describeLimit(sizeLimits.page)}`, "Split it.");
     }
   }

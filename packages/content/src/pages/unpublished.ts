@@ -38,8 +38,13 @@ const readPageSettings = (dir: EditionDir, file: string): readonly Setting[] =>
 const listAncestors = (file: string): readonly string[] =>
   file.includes("/") ? [posix.dirname(file), ...listAncestors(posix.dirname(file))] : [];
 
+type DirectorySettings = readonly (readonly [file: string, settings: readonly Setting[]])[];
+
+/** The settings of the directories that have been read, by local path. */
+type SettingsCache = Map<string, DirectorySettings>;
+
 /** Lists the files in which Material for MkDocs, Hugo, and Eleventy set keys for a whole directory. */
-function listDirectorySettings(dir: EditionDir, parent: string): readonly (readonly [string, readonly Setting[]])[] {
+function listDirectorySettings(dir: EditionDir, parent: string): DirectorySettings {
   const read = (file: string): readonly Setting[] => (dir.has(file) ? readSettings(dir.read(file)) : []);
   const [meta, index, data] = [`${parent}/.meta.yml`, `${parent}/_index.md`, `${parent}/${posix.basename(parent)}`];
   return [
@@ -54,8 +59,13 @@ function listDirectorySettings(dir: EditionDir, parent: string): readonly (reado
   ];
 }
 
-function findInheritedPrivacy(dir: EditionDir, file: string): Privacy | undefined {
-  for (const [source, settings] of listAncestors(file).flatMap((parent) => listDirectorySettings(dir, parent))) {
+function findInheritedPrivacy(dir: EditionDir, file: string, cache: SettingsCache): Privacy | undefined {
+  const readOnce = (parent: string): DirectorySettings => {
+    const path = `${dir.path}/${parent}`;
+    if (!cache.has(path)) cache.set(path, listDirectorySettings(dir, parent));
+    return cache.get(path)!;
+  };
+  for (const [source, settings] of listAncestors(file).flatMap(readOnce)) {
     const keys = settings.find(isPrivateSetting)?.keys;
     if (keys !== undefined)
       return { cause: `The key "${keys.join(".")}" in ${source}`, fix: "remove that key", line: 1 };
@@ -77,7 +87,11 @@ function orUndecodable<Value>(read: () => Value): Value | UndecodableFileError {
  * Returns "draft" if the author has decided not to publish a file, or else why another tool would keep it private. If a
  * page or its directory's settings can't be decoded, there's no way to tell, so it returns that error.
  */
-export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | UndecodableFileError | undefined {
+export function findPrivacy(
+  dir: EditionDir,
+  file: string,
+  cache: SettingsCache = new Map(),
+): "draft" | Privacy | UndecodableFileError | undefined {
   const incident = findOwningIncident(dir, file);
   if (incident !== undefined) return { cause: `files= in ${incident}`, fix: "move it out of that directory", line: 1 };
   if (file.split("/").includes("_drafts")) return "draft";
@@ -96,7 +110,7 @@ export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | 
   const exclusion = findExclusion(dir, file, isMarkdownFile(file) && !setsPublished);
   if (exclusion !== undefined)
     return { cause: `${exclusion.key} in ${exclusion.config}`, fix: "change that setting", line: 1 };
-  return isMarkdownFile(file) ? orUndecodable(() => findInheritedPrivacy(dir, file)) : undefined;
+  return isMarkdownFile(file) ? orUndecodable(() => findInheritedPrivacy(dir, file, cache)) : undefined;
 }
 
 export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
@@ -112,6 +126,7 @@ export class UnpublishedFiles {
   readonly drafts = new Set<string>();
   /** The Markdown that's published instead of an undecodable replacement, by path. */
   readonly #standIns = new Map<string, string>();
+  readonly #directorySettings: SettingsCache = new Map();
   readonly #warnings: ContentError[];
 
   /** @param warnings The edition's list, which this adds to. */
@@ -132,7 +147,7 @@ export class UnpublishedFiles {
    * @throws ContentError if it's private and replaces something, because readers would get advice that the team rejected
    */
   leaveOut(dir: EditionDir, file: string, replaces?: "answer" | "chapter"): boolean {
-    const privacy = findPrivacy(dir, file);
+    const privacy = findPrivacy(dir, file, this.#directorySettings);
     if (privacy === undefined) return false;
     const path = dir.resolvePath(file);
     if (privacy instanceof UndecodableFileError) {
