@@ -48,6 +48,8 @@ export class PageIdentities {
   readonly #pages: ReadonlyMap<string, PageLinks>;
   readonly #histories: ReadonlyMap<EditionDir, PageHistory>;
   readonly #departures: readonly Departure[];
+  /** Oldest first. */
+  readonly #departuresById: ReadonlyMap<string, readonly Departure[]>;
   readonly #currentIds = new Map<Lineage | undefined, string>();
   /** Current IDs by former ID. */
   readonly #moves = new Map<string, string | undefined>();
@@ -56,6 +58,7 @@ export class PageIdentities {
     this.#pages = pages;
     this.#histories = histories;
     this.#departures = [...histories.values()].flatMap(({ departures }) => departures);
+    this.#departuresById = Map.groupBy(this.#departures, ({ id }) => id);
     for (const page of pages.values()) {
       const lineage = this.#findVersion(page)?.lineage;
       if (lineage !== undefined) this.#currentIds.set(lineage, page.id);
@@ -101,9 +104,10 @@ export class PageIdentities {
     const claims = [...this.#pages.values()].flatMap((page) =>
       (page.facts.movedFrom ?? []).map((name) => ({ page, name, id: toPageId(toPageFile(name)) })),
     );
+    const claimsById = Map.groupBy(claims, ({ id }) => id);
     const declared = new Map<string, string>();
     for (const { page, name, id } of claims) {
-      const claimant = claims.find((other) => other.id === id && other.page !== page)?.page;
+      const claimant = claimsById.get(id)!.find((other) => other.page !== page)?.page;
       const rival = this.#pages.get(id) ?? claimant;
       const isDraft = rival === undefined && page.dir.has(toPageFile(name)) && toPageFile(name) !== page.source.file;
       const deleted = claimant === undefined ? this.#findDeclaredPage(id, page) : undefined;
@@ -130,19 +134,14 @@ export class PageIdentities {
 
   /**
    * @param ids The IDs that lead to the page now, starting with its own.
-   * @param departures By ID, oldest first.
+   * @param givenUp The IDs that it has left.
    */
-  #listExclusiveIds(
-    page: PageLinks,
-    ids: readonly string[],
-    departures: ReadonlyMap<string, readonly Departure[]>,
-  ): readonly string[] {
+  #listExclusiveIds(page: PageLinks, ids: readonly string[], givenUp: readonly string[]): readonly string[] {
     const own = this.#findVersion(page)?.lineage;
     const isOwn = (lineage: Lineage | undefined): boolean =>
       lineage === own || this.#currentIds.get(lineage) === page.id;
-    const givenUp = this.#departures.filter(({ lineage }) => isOwn(lineage)).map(({ id }) => id);
     return [...new Set([...ids, ...givenUp])].flatMap((id) => {
-      const holders = new Set<Lineage | undefined>(departures.get(id)?.map(({ lineage }) => lineage));
+      const holders = new Set<Lineage | undefined>(this.#departuresById.get(id)?.map(({ lineage }) => lineage));
       if (ids.includes(id)) holders.add(own);
       return [...holders].flatMap((holder, index) => (isOwn(holder) ? [index === 0 ? id : `${id}~${index + 1}`] : []));
     });
@@ -157,7 +156,7 @@ export class PageIdentities {
       this.#departures.flatMap((left) => [left, { ...left, id: toPageId(left.file) }]),
       ({ id }) => id,
     );
-    const departuresById = Map.groupBy(this.#departures, ({ id }) => id);
+    const departuresByPage = Map.groupBy(this.#departures, ({ lineage }) => this.#currentIds.get(lineage));
     return new Map(
       [...this.#pages].map(([id, page]) => {
         const version = this.#findVersion(page);
@@ -167,6 +166,7 @@ export class PageIdentities {
         const predecessors = [id, toPageId(page.source.file), ...(formerIds.get(id) ?? [])]
           .flatMap((name) => departures.get(name) ?? [])
           .flatMap(({ lineage }) => (this.#currentIds.get(lineage) === id ? [] : lineage.origins.slice(0, 1)));
+        const givenUp = (departuresByPage.get(id) ?? []).map((left) => left.id);
         const { status, date } = page.facts;
         const { dir, source, hash } = page;
         return [
@@ -183,7 +183,7 @@ export class PageIdentities {
             status,
             date,
             formerIds: formerIds.get(id) ?? [],
-            exclusiveIds: this.#listExclusiveIds(page, [id, ...(formerIds.get(id) ?? [])], departuresById),
+            exclusiveIds: this.#listExclusiveIds(page, [id, ...(formerIds.get(id) ?? [])], givenUp),
             named: version?.namedIn.time,
           },
         ];
@@ -196,7 +196,7 @@ export class PageIdentities {
     return ledger.flatMap((entry) => {
       const { practice } = entry;
       const isInUse = this.#pages.has(practice);
-      const left = this.#departures.find(({ id, isAfter }) => id === practice && isAfter(entry));
+      const left = this.#departuresById.get(practice)?.find(({ isAfter }) => isAfter(entry));
       const to = left === undefined ? (this.#moves.get(practice) ?? practice) : this.#currentIds.get(left.lineage);
       if (to === practice || (to === undefined && !isInUse)) return [entry];
       if (to !== undefined) return [{ ...entry, practice: to }];

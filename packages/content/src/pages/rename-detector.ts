@@ -64,10 +64,25 @@ function toFingerprint(text: string): Fingerprint {
 
 const isUncommitted = (blob: string): boolean => /^0+$/.test(blob);
 
+/** Groups a commit's changes by each blob that they add or remove. */
+function groupByBlob(changes: readonly FileChange[]): ReadonlyMap<string, readonly FileChange[]> {
+  const pairs = changes.flatMap((change) =>
+    [...new Set([change.oldBlob, change.newBlob])].map((blob) => ({ blob, change })),
+  );
+  const groups = [...Map.groupBy(pairs, ({ blob }) => blob)];
+  return new Map(groups.map(([blob, group]) => [blob, group.map(({ change }) => change)]));
+}
+
+/** A commit's pages, by the hash of their title and by that of their body. */
+type PageIndex = Record<keyof Fingerprint, ReadonlyMap<string | undefined, readonly Fingerprint[]>>;
+
 export class RenameDetector {
   readonly #dir: EditionDir;
   /** By blob. */
   readonly #fingerprints = new Map<string, Fingerprint>();
+  // Moving a directory renames thousands of pages in one commit, so each commit is only indexed once.
+  readonly #changesByBlob = new WeakMap<readonly FileChange[], ReadonlyMap<string, readonly FileChange[]>>();
+  readonly #pageIndexes = new WeakMap<readonly FileChange[], PageIndex>();
 
   constructor(dir: EditionDir) {
     this.#dir = dir;
@@ -83,20 +98,26 @@ export class RenameDetector {
     const { from, to, oldBlob, newBlob } = change;
     if (from === undefined || to === undefined || from === to) return false;
     if (oldBlob === newBlob) {
-      const copies = changes.filter((other) => other.oldBlob === oldBlob || other.newBlob === oldBlob);
+      if (!this.#changesByBlob.has(changes)) this.#changesByBlob.set(changes, groupByBlob(changes));
+      const copies = this.#changesByBlob.get(changes)!.get(oldBlob)!;
       const name = posix.basename(from);
       const namesakes = copies.filter((other) => posix.basename(other.from ?? other.to ?? "") === name);
       return copies.length === 1 || (namesakes.length === 1 && posix.basename(to) === name);
     }
-    this.#load([oldBlob, ...tree.values()]);
+    if (!this.#pageIndexes.has(changes)) this.#pageIndexes.set(changes, this.#indexPages(changes, tree));
+    const pages = this.#pageIndexes.get(changes)!;
     const [before, after] = [this.#read(from, oldBlob), this.#read(to, newBlob)];
-    const pages = [...tree].map(([file, blob]) => this.#read(file, blob));
     return (["title", "body"] as const).some(
       (part) =>
-        after[part] !== undefined &&
-        before[part] === after[part] &&
-        pages.filter((page) => page[part] === after[part]).length <= 1,
+        after[part] !== undefined && before[part] === after[part] && (pages[part].get(after[part])?.length ?? 0) <= 1,
     );
+  }
+
+  #indexPages(changes: readonly FileChange[], tree: ReadonlyMap<string, string>): PageIndex {
+    const renames = changes.filter(({ from, to }) => from !== undefined && to !== undefined && from !== to);
+    this.#load([...renames.map(({ oldBlob }) => oldBlob), ...tree.values()]);
+    const pages = [...tree].map(([file, blob]) => this.#read(file, blob));
+    return { title: Map.groupBy(pages, ({ title }) => title), body: Map.groupBy(pages, ({ body }) => body) };
   }
 
   #load(blobs: readonly string[]): void {

@@ -7,8 +7,14 @@ import { escapeHtml } from "../html.ts";
 export const countPages = ({ page, children }: PageEntry): number =>
   children.reduce((sum, child) => sum + countPages(child), page === undefined ? 0 : 1);
 
-export const findFirstPage = ({ page, children }: PageEntry): string | undefined =>
-  page ?? children.map(findFirstPage).find((id) => id !== undefined);
+export function findFirstPage({ page, children }: PageEntry): string | undefined {
+  if (page !== undefined) return page;
+  for (const child of children) {
+    const id = findFirstPage(child);
+    if (id !== undefined) return id;
+  }
+  return undefined;
+}
 
 export function renderEntryLink({ title, page, url }: PageEntry, current?: string): string {
   const href = page === undefined ? url : chapterUrl(page);
@@ -16,13 +22,21 @@ export function renderEntryLink({ title, page, url }: PageEntry, current?: strin
   return href === undefined ? escapeHtml(title) : `<a href="${escapeHtml(href)}"${mark}>${escapeHtml(title)}</a>`;
 }
 
+/** Wraps a function so that it runs once for each part of the tree, instead of once for each page. */
+function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const values = new WeakMap<Key, Value>();
+  return (key) => values.get(key) ?? values.set(key, compute(key)).get(key)!;
+}
+
 /** A link can't be in a summary, so a group's own page is its first entry. */
-const listMembers = (group: PageEntry): readonly PageEntry[] => [
+const listMembers = cached((group: PageEntry): readonly PageEntry[] => [
   ...((group.page ?? group.url) === undefined
     ? []
     : [{ page: group.page, url: group.url, title: companyText.overview, children: [] }]),
   ...group.children,
-];
+]);
+
+const indexEntries = cached((entries: readonly PageEntry[]) => new Map(entries.map((entry, index) => [entry, index])));
 
 /** The number of links that fit on about one screen. */
 const maxLinks = 20;
@@ -45,7 +59,8 @@ export function renderPageIndex(entries: readonly PageEntry[], anchor?: string):
  * @param path The page's ancestors, and then its own entry.
  */
 export function renderNeighbors(entries: readonly PageEntry[], path: readonly PageEntry[], parent?: PageEntry): string {
-  const position = entries.findIndex((entry) => path.includes(entry));
+  const positions = indexEntries(entries);
+  const [position = 0] = path.flatMap((entry) => positions.get(entry) ?? []);
   const start = Math.max(0, Math.min(position - maxLinks / 2, entries.length - maxLinks));
   const items = entries.slice(start, start + maxLinks).map((entry) => {
     if (entry.children.length === 0) return renderEntryLink(entry, path.at(-1)?.page);
