@@ -1,16 +1,10 @@
 import { bookDir } from "@fieldbook/book/dir";
-import { assembleBook, ContentError, formatWarning, suggestNames, pinEdition } from "@fieldbook/content";
+import { assembleBook, ContentError, suggestNames, pinEdition } from "@fieldbook/content";
 import type { Book, EditionBook, Override } from "@fieldbook/content";
-import { failsStrict, formatNotices, isOutdated } from "@fieldbook/content/browser";
+import { isOutdated } from "@fieldbook/content/browser";
 import { pluralize, quoteForShell } from "@fieldbook/kernel/internal";
 import { isProved } from "@fieldbook/lab";
-import {
-  getEditionEvidenceDir,
-  listOverriddenClaims,
-  listPageWarnings,
-  readEditionBook,
-  readSiteBook,
-} from "@fieldbook/site/static";
+import { getEditionEvidenceDir, listOverriddenClaims, readEditionBook } from "@fieldbook/site/static";
 import { basename, relative } from "node:path";
 import { loadClaims } from "../../load-claims.ts";
 import type { ExitStatus } from "../../command-line.ts";
@@ -18,7 +12,6 @@ import { withPlaceKey } from "../../json-keys.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { storeEvidence, proveAll } from "../verify.ts";
-import { checkIncidents } from "./check-incidents.ts";
 
 export async function printBlocks(page: string, dir: string | undefined, terminal: Terminal): Promise<void> {
   const claims = await loadClaims();
@@ -39,24 +32,6 @@ export async function printStatus(
       ? `${JSON.stringify(book.overrides.map(withPlaceKey), null, 2)}\n`
       : describeStatus(book, dir),
   );
-}
-
-export async function check(
-  dir: string,
-  options: { readonly strict?: true },
-  terminal: Terminal,
-  exitStatus: ExitStatus,
-): Promise<void> {
-  const book = await readSiteBook(dir);
-  const incidents = checkIncidents(dir);
-  const warnings = [...listPageWarnings(book), ...incidents.warnings];
-  const own = book.parts.flatMap((part) => part.chapters).filter(({ isEditionPage }) => isEditionPage);
-  terminal.out(formatNotices(book.edition) + formatNotices(incidents));
-  for (const warning of warnings) terminal.out(`${formatWarning(warning)}\n`);
-  terminal.out(`${pluralize(own.length + book.pages.length, "page")}, ${pluralize(warnings.length, "warning")}.\n`);
-  if (options.strict !== true || warnings.length === 0) return;
-  if (failsStrict(warnings, book.edition?.edition.company)) exitStatus.code = 1;
-  else terminal.out("These warnings only fail --strict if edition.yaml sets company.\n");
 }
 
 /** @throws UserError that suggests existing pages. */

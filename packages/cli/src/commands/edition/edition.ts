@@ -8,11 +8,12 @@ import { editionDefault, findEditionDir } from "../../find-edition.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { buildPages, getDefaultOutput } from "./build-pages.ts";
+import { checkEdition } from "./check-edition.ts";
 import type { VerifyOptions } from "./edition-actions.ts";
 import { addEditionNew } from "./edition-new.ts";
 import type { TestOptions } from "./runbooks/test-edition.ts";
 
-/** These load the whole handbook, which `new` doesn't need and `build` leaves to the builder's process. */
+/** These load the whole handbook, which `new` doesn't need and `check` and `build` leave to a child process. */
 async function loadActions() {
   (await import("@fieldbook/site/static")).useShippedResults();
   return import("./edition-actions.ts");
@@ -103,7 +104,7 @@ function addPublishing(edition: Command, terminal: Terminal, exitStatus: ExitSta
     .description("List the problems on an edition's pages, such as broken links, without building it")
     .option("--strict", "exit with 1 if there's a warning")
     .action(async (dir: string | undefined, options: { readonly strict?: true }) => {
-      await (await loadActions()).check(requireDir(dir, environment), options, terminal, exitStatus);
+      exitStatus.code = await checkEdition(requireDir(dir, environment), options.strict === true, terminal);
     });
   edition
     .command("build")

@@ -2,6 +2,7 @@ import { chooseData, reloadScriptUrl, startPendingServer, startServer, useSqlite
 import type { PendingSite } from "@fieldbook/server/run";
 import { serve } from "@fieldbook/server/serve";
 import { BuilderProcess, startPreview } from "@fieldbook/site/builder";
+import type { ChildProcess } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -9,6 +10,7 @@ import type { Environment } from "../../command-line.ts";
 import { listEditionDirs } from "../../edition-dirs.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
+import { getEditionHeapFlag, relayPreviewLog } from "../edition/builder-memory.ts";
 import { untilAborted } from "../serve/lifetime.ts";
 
 interface Context {
@@ -50,8 +52,14 @@ export async function openBuilt(folder: string, context: Context): Promise<void>
   await started.stop();
 }
 
-function startBuilder(dir: string, edition: string | undefined, env: Environment): PendingSite {
-  if (edition !== undefined) return startPreview({ dir, env, reloadScript: reloadScriptUrl }, listEditionDirs(edition));
+function startEditionPreview(dir: string, edition: string, environment: Environment, terminal: Terminal): PendingSite {
+  const nodeOptions = `${getEditionHeapFlag()} ${environment["NODE_OPTIONS"] ?? ""}`.trim();
+  const env = { ...environment, NODE_OPTIONS: nodeOptions };
+  const readLog = (child: ChildProcess) => relayPreviewLog(child, nodeOptions, (text) => terminal.err(text));
+  return startPreview({ dir, env, reloadScript: reloadScriptUrl, readLog }, listEditionDirs(edition));
+}
+
+function startHandbookBuild(dir: string, env: Environment): PendingSite {
   const builder = new BuilderProcess({ dir, env });
   return { buildFile: (path) => builder.buildFile(path), close: () => builder.stop() };
 }
@@ -76,7 +84,10 @@ export async function openUnbuilt(edition: string | undefined, context: Context)
       edition === undefined
         ? await getOwnEnvironment(context)
         : getPreviewEnvironment(edition, join(workDir, "data"), context);
-    site = startBuilder(folder, edition, environment);
+    site =
+      edition === undefined
+        ? startHandbookBuild(folder, environment)
+        : startEditionPreview(folder, edition, environment, context.terminal);
     const failure = Promise.withResolvers<never>();
     const started = await startPendingServer({ folder, port: context.port }, environment, site, failure.reject);
     try {

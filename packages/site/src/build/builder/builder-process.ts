@@ -1,6 +1,6 @@
 import { isPackaged } from "@fieldbook/installation";
 import { fork } from "node:child_process";
-import type { ChildProcess } from "node:child_process";
+import type { ChildProcess, StdioOptions } from "node:child_process";
 import { once } from "node:events";
 import type { BuilderMessage, BuilderRequest, FileResult } from "./protocol.ts";
 
@@ -12,6 +12,8 @@ export interface BuilderOptions {
   readonly reloadScript?: string;
   /** Called when the background build ends, with an error if it failed. */
   readonly onFinished?: (error: string | undefined) => void;
+  /** Reads a process's stderr until it ends, and returns the cause if it crashed. Default: stderr is shared. */
+  readonly readLog?: (child: ChildProcess) => Promise<string | undefined>;
 }
 
 /**
@@ -68,9 +70,11 @@ export class BuilderProcess {
   }
 
   #start(): ChildProcess {
-    const { dir, env, reloadScript, onFinished } = this.#options;
+    const { dir, env, reloadScript, onFinished, readLog } = this.#options;
     const args = reloadScript === undefined ? [dir] : [dir, reloadScript];
-    const child = fork(new URL("on-request.ts", import.meta.url), args, { env, execArgv: builderFlags });
+    const stdio: StdioOptions = ["inherit", "inherit", readLog === undefined ? "inherit" : "pipe", "ipc"];
+    const child = fork(new URL("on-request.ts", import.meta.url), args, { env, execArgv: builderFlags, stdio });
+    const cause = Promise.resolve(readLog?.(child));
     child.on("message", (message: BuilderMessage) => {
       if ("finished" in message) onFinished?.(message.error);
       else this.#waiting.get(message.id)?.(message.result);
@@ -78,9 +82,14 @@ export class BuilderProcess {
     child.on("exit", (code, signal) => {
       this.#child = undefined;
       const hasCrashed = code !== 0 && this.#final === undefined;
-      const error = `The build stopped with ${signal ?? `exit code ${code}`}.`;
-      for (const resolve of this.#waiting.values()) resolve(hasCrashed ? { error } : undefined);
-      if (hasCrashed) onFinished?.(error);
+      // Any later request goes to the next process.
+      const waiting = [...this.#waiting.values()];
+      const report = (error = `The build stopped with ${signal ?? `exit code ${code}`}.`): void => {
+        for (const resolve of waiting) resolve({ error });
+        onFinished?.(error);
+      };
+      if (hasCrashed) void cause.then(report);
+      else for (const resolve of waiting) resolve(undefined);
     });
     return child;
   }
