@@ -37,3 +37,18 @@ it("leaves nothing in the browser once its author has signed out", () => {
   saveDraft(name, "Unsent");
   expect(readAll(storage)).toEqual(bystander);
 });
+
+it("keeps a draft on a server without accounts too, but not for a team server's unknown user", () => {
+  const storage = createMemoryStorage(bystander);
+  openTab(storage, "");
+  saveDraft(name, "Unsent");
+  expect(readAll(storage)).toEqual(bystander);
+  const openWithoutAccounts = (): void =>
+    void Object.assign(openTab(storage, ""), { documentElement: { dataset: {} } });
+  openWithoutAccounts();
+  saveDraft(name, "Unsent");
+  openWithoutAccounts();
+  expect(loadDraft(name)).toBe("Unsent");
+  saveDraft(name, "");
+  expect(readAll(storage)).toEqual(bystander);
+});

@@ -1,5 +1,5 @@
 /** Unsent text. Each tab has its own, and the latest is also parked under its author's ID, so it outlasts the tab. */
-import { getPageAccount, isPageStale, readStorageOwner } from "./page-account.ts";
+import { getPageAccount, hasAccount, isPageStale, readStorageOwner } from "./page-account.ts";
 import { getParkedKey } from "./parked-work.ts";
 import { listKeys } from "./storage.ts";
 
@@ -57,7 +57,8 @@ export function saveDraft(name: string, text: string): void {
     store(sessionStorage, name);
     const account = getPageAccount();
     // After a sign-out, nothing of this user's may return to the browser's storage.
-    if (account !== undefined && !isPageStale()) store(localStorage, getParkedKey(account, name));
+    const mayKeep = account === undefined ? !hasAccount() : !isPageStale();
+    if (mayKeep) store(localStorage, getParkedKey(account ?? "", name));
   } catch {
     // Storage is blocked or full, but the text is still in its field.
   }
