@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { assembleChapters } from "./assemble-chapters.ts";
-import { assemble, claims, paths, useEdition, writeEdition } from "./edition.fixture.ts";
+import { assemble, claims, customClaim, paths, useEdition, writeEdition } from "./edition.fixture.ts";
 
 useEdition();
 
@@ -23,4 +23,13 @@ it("parses no ordinary page if the chapters don't need one", () => {
 
 it.each(["failover.md", "old.md"])("parses only the page that a chapter links to, as %s", (file) => {
   expect(listParsedPages(`[Promote it](../${file}#promote-it).`)).toEqual(["pages/failover"]);
+});
+
+it("finds the ordinary page that has the claim for a chapter's number", () => {
+  writeEdition(`${customClaim}pages: [{ add: operate/ours, why: Ours. }]`, {
+    "pages/operate/ours.md": '# Ours\n\nWe get :number[97.0 %]{claim="thirty"}.\n',
+    "pages/notes.md": '# Notes\n\n::claim{id="thirty"}\n',
+  });
+  const { parts } = assembleChapters(paths.dir, { bookDir: paths.book, claims });
+  expect(JSON.stringify(parts)).toContain('"chapter":"pages/notes"');
 });

@@ -240,3 +240,12 @@ it.each(["ours", "lower"])("never quotes the replaced text of a chapter in %s, o
   write(`../${owner}/pages/operate/plan.md`, "## Other");
   expect(listQuotes()).toEqual(["Quorums"]);
 });
+
+it("doesn't take a directory's settings from the base's directory with the same name", () => {
+  write("../lower/edition.yaml", "title: Lower\nowner: Us\nbase: fieldbook\n");
+  write("../lower/pages/notes/a.md", "Public.");
+  write("edition.yaml", "title: Ours\nowner: Us\nbase: lower\n");
+  write("pages/notes/.meta.yml", "private: true");
+  write("pages/notes/b.md", "Secret.");
+  expect(assemble().pages.map(({ id }) => id)).toEqual(["pages/notes/a"]);
+});

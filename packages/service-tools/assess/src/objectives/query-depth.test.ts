@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { readAlertRules } from "./read-alert-rules.ts";
+import { readObjectives } from "./read-objectives.ts";
 
 const read = (query: string) =>
   readAlertRules([{ path: "rules.yaml", text: `groups:\n- name: a\n  rules:\n  - alert: A\n    expr: ${query}\n` }]);
@@ -16,4 +17,10 @@ it.each([
 
 it("reads a query at the limit, and leaves a syntax error to the backtest", () => {
   for (const query of [chain(500), "up +"]) expect(read(query)[0]!.rules[0]!.query).toBe(query);
+});
+
+it("limits an objective's query too, despite its placeholder", () => {
+  const events = `error_query: rate(errors[{{ .window }}]) or ${chain(500)}\n      total_query: rate(hits[{{ .window }}])`;
+  const text = `version: prometheus/v1\nservice: a\nslos:\n- name: b\n  objective: 99\n  sli:\n    events:\n      ${events}\n`;
+  expect(() => readObjectives([{ path: "slo.yaml", text }])).toThrow("slo.yaml:8: The query is nested too deeply");
 });
