@@ -56,6 +56,7 @@ spec:
           readinessProbe:
             httpGet: { path: /readyz, port: 4321 }
             timeoutSeconds: 3
+          # The pod serves a site that's already built. Beyond 2,000 pages, add 100Mi for each 1,000.
           resources:
             requests: { cpu: 100m, memory: 256Mi }
             limits: { memory: 512Mi }
