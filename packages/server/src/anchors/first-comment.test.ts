@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { describeEachStore } from "../data/each-store.fixture.ts";
+import { readWholeAnchor } from "../threads/read-threads.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import { AnchorResolver } from "./anchor-resolver.ts";
 import { buildPublishedText } from "./published-text.fixture.ts";
@@ -61,6 +62,21 @@ describeEachStore(({ open }) => {
     await submitThread(store, toSubjects(resolver), ada, { ...question, anchor });
     expect([transactionsBefore, transaction.mock.calls.length]).toEqual([[0], 1]);
     expect(await readLocatedThreads(store, text, "pages/b", ada)).toHaveLength(1);
+  });
+
+  it("doesn't return removed text that was only next to a thread's quote", async () => {
+    const store = await open();
+    const text = buildPublishedText({ "pages/b": `The key is swordfish. ${sentence} Use swordfish.` });
+    const resolver = new AnchorResolver(store, text);
+    await resolver.publish();
+    const selection = { kind: "text", block: text.chapters[0]!.blocks[0]!.id, start: 22, end: 26 } as const;
+    await submitThread(store, toSubjects(resolver), ada, { ...question, selection });
+    const edited = buildPublishedText({ "pages/b": sentence });
+    await new AnchorResolver(store, edited).publish(text);
+    const threads = await readLocatedThreads(store, edited, "pages/b", ada);
+    expect(JSON.stringify(threads)).toContain(sentence);
+    expect(JSON.stringify(threads)).not.toContain("swordfish");
+    expect(JSON.stringify(await readWholeAnchor(store.db, threads[0]!.thread.id))).toContain("swordfish");
   });
 
   it("searches other pages if an anchor's quote isn't on its own page", async () => {

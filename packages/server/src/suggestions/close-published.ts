@@ -6,7 +6,7 @@ import { suggestionsAuthor } from "../accounts/actor.ts";
 import type { PublishedText } from "../anchors/published-text.ts";
 import { readLocation } from "../anchors/read-locations.ts";
 import type { Store } from "../data/store.ts";
-import { readPosts, readThread } from "../threads/read-threads.ts";
+import { readPosts, readThread, readWholeAnchor } from "../threads/read-threads.ts";
 import { ThreadError } from "../threads/thread-error.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { isAcceptResult } from "./accept-result.ts";
@@ -54,7 +54,7 @@ export async function isOnPage(
   thread: Thread,
   after: string | undefined,
 ): Promise<boolean> {
-  const quote = quoteOf(readAnchor(thread.anchor));
+  const quote = quoteOf(readAnchor(await readWholeAnchor(store.db, thread.id)));
   if (quote === undefined || after === undefined || isUnedited(quote.exact, after)) return false;
   const location = await readLocation(store, text, thread, undefined);
   const chapter = text.chapters.find(({ id }) => id === location.chapter);

@@ -69,6 +69,9 @@ const selectThreads = (db: Database) =>
 
 type ThreadRow = Awaited<ReturnType<ReturnType<typeof selectThreads>["execute"]>>[number];
 
+/** The text around a quote stays on the server. No page shows it, so nobody would notice if it had a removed secret. */
+const blankContext = (key: string, value: unknown): unknown => (key === "prefix" || key === "suffix" ? "" : value);
+
 const toThread = (row: ThreadRow): Thread => ({
   id: row.id,
   kind: row.kind,
@@ -78,7 +81,7 @@ const toThread = (row: ThreadRow): Thread => ({
   chapter: row.chapter,
   lens: row.lens,
   title: row.title,
-  anchor: row.anchor === null ? null : (JSON.parse(row.anchor) as unknown),
+  anchor: row.anchor === null ? null : (JSON.parse(row.anchor, blankContext) as unknown),
   run: row.run === null ? null : (JSON.parse(row.run) as unknown),
   author: toPerson(row),
   createdAt: row.created_at,
@@ -171,6 +174,13 @@ export async function readThread(db: Database, id: string): Promise<Thread> {
   const row = await selectThreads(db).where("thread.id", "=", id).executeTakeFirst();
   if (row === undefined) throw new ThreadError("not-found", "Thread not found.");
   return toThread(row);
+}
+
+/** Returns a thread's anchor with the text around its quote, which must never be sent to a client. */
+export async function readWholeAnchor(db: Database, id: string): Promise<unknown> {
+  const row = await db.selectFrom("thread").select("anchor").where("id", "=", id).executeTakeFirst();
+  if (row === undefined) throw new ThreadError("not-found", "Thread not found.");
+  return JSON.parse(row.anchor ?? "null");
 }
 
 /** Returns the threads that exist among `ids`, most recently active first. */
