@@ -18,19 +18,25 @@ export interface IncidentPage {
   readonly isPublished: boolean;
 }
 
-interface Page extends IncidentPage {
-  readonly isIncident: boolean;
-}
-
-/** Returns `undefined` if the file can't be read, which `edition check` reports. */
-function readPage(dir: EditionDir, file: string): Page | undefined {
+/** Returns `undefined` if a file can't be read, which `edition check` reports. */
+function ifReadable<Value>(read: () => Value): Value | undefined {
   try {
-    return { dir, file, isPublished: !isUnpublished(dir, file), isIncident: hasIncidentScript(dir.scan(file)) };
+    return read();
   } catch (error) {
     if (error instanceof ContentError) return undefined;
     throw error;
   }
 }
+
+interface Page extends Omit<IncidentPage, "isPublished"> {
+  readonly isIncident: boolean;
+}
+
+const scanPages = (dir: EditionDir): readonly Page[] =>
+  dir.listPages().pages.flatMap((file) => {
+    if (/\.mdx$/iu.test(file) || dir.getSize(file) > sizeLimits.page) return [];
+    return ifReadable(() => ({ dir, file, isIncident: hasIncidentScript(dir.scan(file)) })) ?? [];
+  });
 
 /**
  * Lists the incidents of an edition and its bases, sorted by file. A page replaces its base's, unless it's a draft.
@@ -38,13 +44,14 @@ function readPage(dir: EditionDir, file: string): Page | undefined {
  * @throws ContentError if the edition's own settings or directories can't be read
  */
 export function listIncidentPages(path: string): readonly IncidentPage[] {
-  const pages = new Map<string, Page>();
-  for (const { dir } of readChain(path)) {
-    for (const file of dir.listPages().pages) {
-      if (/\.mdx$/iu.test(file) || dir.getSize(file) > sizeLimits.page) continue;
-      const page = readPage(dir, file);
-      if (page !== undefined && (page.isPublished || !pages.has(file))) pages.set(file, page);
-    }
+  const scanned = readChain(path).flatMap(({ dir }) => scanPages(dir));
+  // Finding out whether a page is published is slow, and only matters for an incident, or a page that may replace one.
+  const incidentFiles = new Set(scanned.filter(({ isIncident }) => isIncident).map(({ file }) => file));
+  const pages = new Map<string, Page & IncidentPage>();
+  for (const page of scanned.filter(({ file }) => incidentFiles.has(file))) {
+    const isPublished = ifReadable(() => !isUnpublished(page.dir, page.file));
+    if (isPublished === undefined) continue;
+    if (isPublished || !pages.has(page.file)) pages.set(page.file, { ...page, isPublished });
   }
   return [...pages.values()].filter(({ isIncident }) => isIncident).toSorted((a, b) => (a.file < b.file ? -1 : 1));
 }
