@@ -14,18 +14,22 @@ export interface StartedServer {
   stop(): Promise<void>;
 }
 
-/**
- * Starts one server process.
- *
- * @param args Its command-line arguments.
- * @param oneCore Whether to pin it to the first core, if `taskset` is available. The load generator uses the others.
- */
+interface ServerOptions {
+  /** The script to run. By default, it's this checkout's server. */
+  readonly program?: string;
+  /** Its command-line arguments. */
+  readonly args?: readonly string[];
+  /** Whether to pin it to the first core, if `taskset` is available. The load generator uses the others. */
+  readonly oneCore?: boolean;
+}
+
+/** Starts one server process. */
 export async function startServer(
   environment: Record<string, string>,
-  { args: extraArgs = [], oneCore = true }: { readonly args?: readonly string[]; readonly oneCore?: boolean } = {},
+  { program = serverProgram, args: extraArgs = [], oneCore = true }: ServerOptions = {},
 ): Promise<StartedServer> {
   const port = String(await freePort());
-  const args = [...serverFlags, serverProgram, "--port", port, ...extraArgs];
+  const args = [...serverFlags, program, ...extraArgs, "--port", port];
   const isPinned = oneCore && existsSync(taskset);
   const child = spawn(isPinned ? taskset : process.execPath, isPinned ? ["-c", "0", process.execPath, ...args] : args, {
     // The server rejects settings that it doesn't know, and this one is for another benchmark.
@@ -33,7 +37,7 @@ export async function startServer(
     stdio: ["ignore", "ignore", "inherit"],
   });
   const url = `http://127.0.0.1:${port}`;
-  for (let attempt = 0; attempt < 200; attempt += 1) {
+  for (let attempt = 0; attempt < 600; attempt += 1) {
     const isUp = await fetch(`${url}/readyz`).then(
       (response) => response.ok,
       () => false,

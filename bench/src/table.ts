@@ -48,14 +48,15 @@ function formatCells(row: Row): readonly string[] {
   ];
 }
 
-const header = ["Benchmark", "Measurement", "Fieldbook", "Peer", "Ratio", "Target", "Result"];
+const resultsHeader = ["Benchmark", "Measurement", "Fieldbook", "Peer", "Ratio", "Target", "Result"];
 
-function formatTable(rows: readonly Row[]): string {
-  const lines = [header, ...rows.map(formatCells)];
+/** Formats a table whose columns also line up in a terminal. */
+export function formatMarkdownTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  const lines = [header, ...rows];
   const widths = header.map((_, column) => Math.max(3, ...lines.map((line) => line[column]!.length)));
   const format = (line: readonly string[]): string =>
     `| ${line.map((cell, column) => cell.padEnd(widths[column]!)).join(" | ")} |\n`;
-  return [header, widths.map((width) => "-".repeat(width)), ...lines.slice(1)].map(format).join("");
+  return [header, widths.map((width) => "-".repeat(width)), ...rows].map(format).join("");
 }
 
 /** Formats the results as Markdown that also reads well in a terminal. */
@@ -67,7 +68,7 @@ export function formatResults({ machine, version, commit, date, rows, missing, e
     `${targets.filter((met) => met).length} of ${targets.length} targets met. The latest run used ${machine.processor}, ` +
       `${machine.cores} cores, and Node ${machine.node}.\n`,
     ...[...runs].map(([run, benches]) => `From ${run}: ${benches.join(", ")}.\n`),
-    formatTable(rows),
+    formatMarkdownTable(resultsHeader, rows.map(formatCells)),
     ...missing.map((reason) => `Not measured: ${reason}\n`),
   ].join("\n");
 }
