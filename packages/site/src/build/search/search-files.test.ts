@@ -1,6 +1,7 @@
 import { listSearchEntries } from "@fieldbook/content/browser";
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import type { SearchManifest } from "../../features/search/index-files.ts";
 import { SearchEngine } from "../../features/search/search-engine.ts";
 import { createSearchInMemory } from "./in-memory-search.fixture.ts";
 import { buildSearchFiles, updateSearchFiles } from "./search-files.ts";
@@ -45,14 +46,22 @@ const notAborted = new AbortController().signal;
 
 /** A host whose files can be replaced, and that records its requests. */
 function createHost(content: SearchContent) {
-  const host = { files: { ...buildSearchFiles(content) }, requests: [] as string[] };
+  const host = {
+    files: { ...buildSearchFiles(content) },
+    requests: [] as string[],
+    kept: [] as SearchManifest[],
+    hangs: false,
+  };
   const read = (path: string): string => {
     host.requests.push(path);
     const file = host.files[path];
     if (file === undefined) throw new Error(`${path} returned 404.`);
     return file;
   };
-  const engine = new SearchEngine(async (path) => JSON.parse(read(path)) as unknown);
+  const engine = new SearchEngine(
+    async (path) => (host.hangs ? new Promise(() => undefined) : (JSON.parse(read(path)) as unknown)),
+    async () => host.kept,
+  );
   const edit = (page: ReturnType<typeof toPage>): void => {
     const { files, removed } = updateSearchFiles(read, page);
     Object.assign(host.files, files);
@@ -156,5 +165,48 @@ it("still lists results if the host goes down, says that text is missing, and re
   host.files = {};
   expect(await host.search("zebra")).toMatchObject({ results: [{ url: "/pages/p100/" }], lacksText: true });
   host.files = files;
+  expect(listExcerpts(await host.search("zebra"))).toEqual(["Feed the zebra."]);
+});
+
+/** Opens search, reads the zebra's page, and leaves the tab open for a minute. */
+async function leaveTabOpen() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const host = createHost(zebraSite);
+  await host.search("zebra");
+  vi.advanceTimersByTime(60_000);
+  return host;
+}
+
+it("moves an open tab to the new build, even if it has all the text that it needs", async () => {
+  const host = await leaveTabOpen();
+  host.edit(toPage(100, formatPage("Feed the giraffe.")));
+  expect(listExcerpts(await host.search("zebra"))).toEqual([]);
+  host.requests = [];
+  expect(listExcerpts(await host.search("giraffe"))).toEqual(["Feed the giraffe."]);
+  expect(host.requests).not.toContain("search-index.json");
+});
+
+it("keeps searching in an open tab if the host hangs", async () => {
+  const host = await leaveTabOpen();
+  host.hangs = true;
+  const outcome = host.search("zebra");
+  await vi.runAllTimersAsync();
+  expect(listExcerpts(await outcome)).toEqual(["Feed the zebra."]);
+});
+
+it("keeps an open tab's index if the new build's parts don't arrive", async () => {
+  const host = await leaveTabOpen();
+  host.edit(toPage(100, formatPage("Feed the giraffe.")));
+  host.files = { "search-index.json": host.files["search-index.json"]! };
+  expect(listExcerpts(await host.search("zebra"))).toEqual(["Feed the zebra."]);
+});
+
+it("searches the saved copy if only the new build's manifest arrived", async () => {
+  const host = createHost(zebraSite);
+  const saved = { ...host.files };
+  host.edit(toPage(100, formatPage("Feed the giraffe.")));
+  host.kept = [host.files, saved].map((files) => JSON.parse(files["search-index.json"]!) as SearchManifest);
+  host.files = { ...saved, "search-index.json": host.files["search-index.json"]! };
   expect(listExcerpts(await host.search("zebra"))).toEqual(["Feed the zebra."]);
 });

@@ -58,16 +58,37 @@ async function searchWithText(
   }
 }
 
+/** A tab can stay open for days, so a search looks for a newer build if the last check is older than this. */
+const checkIntervalMs = 10_000;
+/** How long that check can delay the results. If it takes longer, the next search gets the newer build. */
+const checkWaitMs = 500;
+
+/** Lists the manifests that this browser has kept for offline use, newest first. */
+type ListKeptManifests = () => Promise<readonly SearchManifest[]>;
+
 export class SearchEngine {
   readonly #readJson: ReadJson;
+  readonly #listKeptManifests: ListKeptManifests;
   #site: Promise<OpenSite> | undefined;
+  #checkedAt = 0;
 
-  constructor(readJson: ReadJson) {
+  constructor(readJson: ReadJson, listKeptManifests: ListKeptManifests) {
     this.#readJson = readJson;
+    this.#listKeptManifests = listKeptManifests;
   }
 
   #readManifest(timeoutMs?: number): Promise<SearchManifest> {
+    this.#checkedAt = Date.now();
     return this.#readJson(manifestFile, timeoutMs) as Promise<SearchManifest>;
+  }
+
+  /** The connection can drop after a new manifest arrives and before its parts do. An older copy is still whole. */
+  async #openKept(cause: unknown): Promise<OpenSite> {
+    for (const manifest of await this.#listKeptManifests()) {
+      const site = await openSite(manifest, this.#readJson).catch(() => undefined);
+      if (site !== undefined) return site;
+    }
+    throw cause;
   }
 
   #open(): Promise<OpenSite> {
@@ -75,6 +96,7 @@ export class SearchEngine {
     // A publish can remove a part between the request for the manifest and the request for that part.
     this.#site ??= open()
       .catch(open)
+      .catch((error: unknown) => this.#openKept(error))
       .catch((error: unknown) => {
         this.#site = undefined;
         throw error;
@@ -82,20 +104,32 @@ export class SearchEngine {
     return this.#site;
   }
 
-  /** Reports whether the site has been published again. If it can't be reached, the open index is the best there is. */
-  #isReplaced({ build }: OpenSite): Promise<boolean> {
-    return this.#readManifest(optionalFileTimeoutMs).then(
-      (manifest) => identifyBuild(manifest) !== build,
-      () => false,
-    );
+  /** Moves to the published build. If that can't be downloaded, the open one is the best there is. */
+  async #update(site: OpenSite): Promise<OpenSite> {
+    try {
+      const manifest = await this.#readManifest(optionalFileTimeoutMs);
+      if (identifyBuild(manifest) === site.build) return site;
+      const published = await openSite(manifest, this.#readJson);
+      this.#site = Promise.resolve(published);
+      return published;
+    } catch {
+      return site;
+    }
+  }
+
+  async #openRecent(): Promise<OpenSite> {
+    const isCheckDue = this.#site !== undefined && Date.now() - this.#checkedAt > checkIntervalMs;
+    const site = await this.#open();
+    if (!isCheckDue) return site;
+    const waited = new Promise<OpenSite>((resolve) => void setTimeout(resolve, checkWaitMs, site));
+    return Promise.race([this.#update(site), waited]);
   }
 
   /** @throws if the index can't be downloaded, or the signal aborts. The next search tries again. */
   async search(request: SiteQuery, signal: AbortSignal): Promise<SearchOutcome> {
-    const site = await this.#open();
+    const site = await this.#openRecent();
     const outcome = await searchWithText(site, request, signal);
-    if (!outcome.lacksText || !(await this.#isReplaced(site))) return outcome;
-    this.#site = undefined;
-    return searchWithText(await this.#open(), request, signal);
+    const published = outcome.lacksText ? await this.#update(site) : site;
+    return published === site ? outcome : searchWithText(published, request, signal);
   }
 }

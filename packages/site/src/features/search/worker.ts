@@ -1,5 +1,6 @@
 /// <reference lib="webworker" />
 import { manifestFile } from "./index-files.ts";
+import type { SearchManifest } from "./index-files.ts";
 import { SearchEngine } from "./search-engine.ts";
 import type { SearchOutcome, SiteQuery } from "./search-engine.ts";
 
@@ -23,7 +24,19 @@ const downloaded: string[] = [];
 const findCached = async (url: URL): Promise<Response | undefined> =>
   "caches" in self ? caches.match(url, { ignoreVary: true }).catch(() => undefined) : undefined;
 
-const engine = new SearchEngine(async (path, timeoutMs) => {
+/** Each version of the site has its own cache. */
+async function listKeptManifests(): Promise<readonly SearchManifest[]> {
+  const names = "caches" in self ? await caches.keys() : [];
+  const url = new URL(manifestFile, root);
+  const kept = await Promise.all(
+    names.toReversed().map((cacheName) => caches.match(url, { cacheName, ignoreVary: true })),
+  );
+  return Promise.all(
+    kept.flatMap((response) => (response === undefined ? [] : [response.json() as Promise<SearchManifest>])),
+  );
+}
+
+async function readJson(path: string, timeoutMs?: number): Promise<unknown> {
   const url = new URL(path, root);
   const cached = path === manifestFile ? undefined : await findCached(url);
   if (cached !== undefined) return cached.json();
@@ -32,7 +45,9 @@ const engine = new SearchEngine(async (path, timeoutMs) => {
   if (!response.ok) throw new Error(`${response.url} returned ${response.status}.`);
   downloaded.push(response.url);
   return response.json();
-});
+}
+
+const engine = new SearchEngine(readJson, listKeptManifests);
 
 let latest = new AbortController();
 
