@@ -336,5 +336,5 @@ describe("readIncidents", () => {
 
 it("reads an incident's nested field, even if the first record doesn't have it", () => {
   const text = toJson({ id: 1, start: "2026-06-01" }, { id: 2, start: "2026-06-02", service: { name: "shop" } });
-  expect(parseIncidents(text).incidents.map(({ service }) => service)).toEqual([undefined, "shop"]);
+  expect(parseIncidents(text).incidents.map((incident) => incident.service)).toEqual([undefined, "shop"]);
 });
