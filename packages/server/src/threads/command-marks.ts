@@ -1,16 +1,19 @@
 /** Stops Markdown from reading a command's asterisks and underscores as emphasis, which would drop them. */
+import { isPartOfCommand } from "@fieldbook/content/discussion";
 import type { Token } from "markdown-it";
 
-const getText = (token: Token | undefined): string => (token?.type === "text" ? token.content : "");
+/** Only text can be part of a name. Anything else, such as a line break or a link's end, separates words. */
+const toText = ({ type, content }: Token): string => (type === "text" ? content : "\u{FFFC}");
 
-/**
- * Whether a pair of marks touches a name or a path, as in `2*3*4`, `__init__.py`, or `*.log tmp*`. Only ASCII counts,
- * because Chinese and Japanese have no spaces around emphasis.
- */
-const isInCommand = (tokens: readonly Token[], open: number, close: number): boolean =>
-  /[\w/.=]$/.test(getText(tokens[open - 1])) ||
-  /^[./]\w/.test(getText(tokens[open + 1])) ||
-  /^(?:[\w/]|\.\w)/.test(getText(tokens[close + 1]));
+function isInCommand(tokens: readonly Token[], open: number, close: number): boolean {
+  const read = (start: number, end: number): string => tokens.slice(Math.max(0, start), end).map(toText).join("");
+  return isPartOfCommand({
+    before: read(open - 2, open),
+    mark: tokens[open]!.markup,
+    inner: read(open + 1, close),
+    after: read(close + 1, close + 3),
+  });
+}
 
 /** Turns those marks back into text, in place. */
 export function keepCommandMarks(tokens: readonly Token[]): void {
