@@ -25,8 +25,8 @@ export interface DirSnapshot {
 /** One entry for an edition, and one for each of its bases. */
 export type Snapshot = readonly DirSnapshot[];
 
-/** Editors keep these beside an open file. A hidden file is never published. */
-const swapFile = /^(?:\.#.*|\..*\.sw[a-p]|\.DS_Store)$/;
+/** Editors keep these beside an open file. They're never published. */
+const swapFile = /^(?:\.#.*|#.*\.md#|.*\.md~|\..*\.sw[a-p]|\.DS_Store)$/;
 
 /**
  * Every directory counts, because a page can use an image from any of them. So do packages in `pages/`, which can be

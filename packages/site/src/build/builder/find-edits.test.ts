@@ -43,7 +43,7 @@ it("finds an edit, and gives it a date once it's committed", () => {
     ["b.md", "12"],
     ["a.md", "12"],
   ]);
-  expect(follow(() => write(".a.md.swp"))).toEqual([]);
+  for (const name of [".a.md.swp", "a.md~", "#a.md#"]) expect(follow(() => write(name))).toEqual([]);
 });
 
 type Edition = ReturnType<typeof createEdition>;
