@@ -60,7 +60,7 @@ describe.skipIf(whyNoChromium !== undefined)(`hands-on cards ${whyNoChromium ?? 
     });
   });
 
-  it("opens a link's moves on a phone, and gives no credit for Show me", async () => {
+  it("opens a link's moves on a phone, and gives no credit for them or for Show me", async () => {
     const link = `${path}?moves.evict-the-intruder=do:isolate~<b>~do:rebuild#card-evict-the-intruder`;
     await site.visit(link, { ...still, viewport: narrow }, async (page) => {
       const card = await openCard(page, "evict-the-intruder");
@@ -69,6 +69,9 @@ describe.skipIf(whyNoChromium !== undefined)(`hands-on cards ${whyNoChromium ?? 
       await card.getByText("Answer:").waitFor();
       expect(await page.locator("[data-earned]").count()).toBe(0);
       await press(card, "Undo", "Rotate", "Reconnect");
+      await card.getByText("This run started from a link").waitFor();
+      expect(await page.evaluate("Object.keys(localStorage).filter((key) => key.includes('card-'))")).toEqual([]);
+      await press(card, "Start over", "Isolate", "Rebuild", "Rotate", "Reconnect");
       await card.getByText("Solved.").waitFor();
       expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(narrow.width);
     });

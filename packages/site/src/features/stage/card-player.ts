@@ -179,10 +179,11 @@ export class CardPlayer implements CardControls {
     const verdict = isEarned && !this.#showsAnswer && !this.#session.isBorrowed ? text.solved : text.answer;
     const hasVerdict = isUngraded !== true && (isSolved || this.#showsAnswer);
     const lead = hasVerdict && markup`<b class="card-verdict">${verdict}</b> `;
+    const note = hasVerdict && this.#session.isFromLink && !this.#session.wasSolved && markup`<p>${text.fromLink}</p>`;
     const hint = this.#hint && markup`<p class="card-hint"><b>${text.hint}:</b> ${this.#hint.text}</p>`;
     this.#find("card-goal").textContent = goal;
     patch(this.#find("card-picture"), picture);
-    patch(this.#find("card-feedback"), hint ?? markup`<div>${lead}${feedback}</div>`);
+    patch(this.#find("card-feedback"), hint ?? markup`<div>${lead}${feedback}${note}</div>`);
     patch(this.#find("card-actions"), actions ?? "");
     this.#enableTools();
     this.#findControl(this.#hint?.move)?.setAttribute("data-hinted", "");

@@ -10,7 +10,7 @@ it.each([
   ["mine", "mine"],
   ["a~b", "a~b"],
   ["a", "a~b~c"],
-  [undefined, "a~b~c"],
+  [undefined, null],
 ])("keeps changes to a link's moves across a reload, without losing the reader's own (%s)", (own, stored) => {
   const location = { href: "https://example.org/?moves.p=a&moves.q=z" };
   const history = { replaceState: (_state: unknown, _title: string, href: string) => (location.href = href) };
@@ -58,6 +58,38 @@ it("keeps the reader's result when they finish someone else's link", () => {
   session.add("b");
   session.markSolved({ id: "p", value: "a~b" });
   expect(readAll(storage)).toEqual(own);
+});
+
+it.each([undefined, findProblem])("stores nothing when a new reader makes a link's winning move (%#)", (find) => {
+  const storage = stubBrowser({});
+  const session = new CardSession("p", `${page}?moves.p=1~a~b`, find);
+  session.undo();
+  session.add("b");
+  session.markSolved({ id: "problem-1", value: "2" });
+  expect([session.isBorrowed, session.wasSolved, readAll(storage)]).toEqual([true, false, {}]);
+});
+
+it("gives no credit for a link's moves that Undo brings back after Start over, and forgets them on a reload", () => {
+  const storage = stubBrowser({});
+  const session = new CardSession("p", `${page}?moves.p=1~a`, findProblem);
+  session.replace(["1"]);
+  const own = readAll(storage);
+  expect(JSON.stringify(own)).not.toContain("1~a");
+  session.undo();
+  session.add("b");
+  session.markSolved();
+  expect([session.moves, session.wasSolved, readAll(storage)]).toEqual([["1", "a", "b"], false, own]);
+});
+
+it.each([
+  ["", undefined],
+  ["1", findProblem],
+])("credits a run from a challenge's link, which has no moves after %j", (start, find) => {
+  const storage = stubBrowser({});
+  const session = new CardSession("p", `${page}?moves.p=${start}`, find);
+  session.add("a");
+  session.markSolved();
+  expect([session.isBorrowed, storage.getItem(getCardSolvedKey("p"))]).toEqual([false, "1"]);
 });
 
 it("remembers Show me after a reload, and can still undo it", () => {

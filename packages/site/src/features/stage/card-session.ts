@@ -7,8 +7,10 @@ import type { Card, CardView, Moves } from "./card.ts";
 const urlDelayMs = 200;
 
 /**
- * The reader's moves on one card. A link's moves are shown first, and changes to them go in the page's URL. They're only
- * stored too if the reader has no moves or result that they would replace.
+ * The reader's moves on one card. A link's moves are shown first, and changes to them go in the page's URL.
+ *
+ * A run that builds on someone else's moves is never stored, and never counts as a solve. A run from the start, as after
+ * a challenge's link or "Start over", is the reader's own. It's stored unless it would replace their moves or result.
  */
 export class CardSession {
   readonly #id: string;
@@ -20,8 +22,7 @@ export class CardSession {
   #showsLink: boolean;
   /** The problems that were solved on this page, in case storage is blocked. */
   readonly #solved = new Set<string>();
-  /** The joined moves of someone else's link, until the reader makes a winning move. */
-  #borrowedLink: string | undefined;
+  #isFromLink: boolean;
   #urlTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #replaced: Replacement[] = [];
   readonly #listeners: (() => void)[] = [];
@@ -37,7 +38,7 @@ export class CardSession {
     this.#isTouched = this.#moves.length > 0;
     // The end of a unit links to the reader's own win.
     const isOwnWin = loadItem(getCardSolvedKey(id)) === joinMoves(this.#moves);
-    if (this.#showsLink && !isOwnWin) this.#borrowedLink = joinMoves(this.#moves);
+    this.#isFromLink = this.#showsLink && !isOwnWin && !store.isStart(this.#moves);
     const replacement = this.#showsLink ? undefined : store.loadReplacement();
     if (replacement !== undefined) this.#replaced.push(replacement);
   }
@@ -56,10 +57,15 @@ export class CardSession {
     return this.#solved.has(this.#store.getProblemId(this.#moves)) || this.#store.isSolved(this.#moves);
   }
 
+  /** Whether the moves are those of someone else's link, or build on them. */
+  get isFromLink(): boolean {
+    return this.#isFromLink;
+  }
+
   /** Whether the moves came from "Show me" or from someone else's link, so they aren't the reader's solution. */
   get isBorrowed(): boolean {
     const [last, joined] = [this.#replaced.at(-1), joinMoves(this.#moves)];
-    return joined === this.#borrowedLink || (last?.isAnswer === true && `${joined}~`.startsWith(`${last.after}~`));
+    return this.#isFromLink || (last?.isAnswer === true && `${joined}~`.startsWith(`${last.after}~`));
   }
 
   get canUndo(): boolean {
@@ -90,16 +96,19 @@ export class CardSession {
   replace(requested: Moves, isAnswer = false): void {
     const moves = this.#resumeIfNew(requested);
     const after = joinMoves(moves);
-    if (after !== joinMoves(this.#moves)) this.#replaced.push({ before: this.#moves, after, isAnswer });
+    if (after !== joinMoves(this.#moves))
+      this.#replaced.push({ before: this.#moves, after, isAnswer, wasFromLink: this.#isFromLink });
     this.#set(moves);
   }
 
   undo(): void {
     const isReplacement = this.#replaced.at(-1)?.after === joinMoves(this.#moves);
-    const moves = isReplacement ? this.#replaced.pop()!.before : this.#moves.slice(0, -1);
+    const replacement = isReplacement ? this.#replaced.pop() : undefined;
+    const moves = replacement?.before ?? this.#moves.slice(0, -1);
     // The moves from before a switch to another problem may be a link's, so the reader's own come first.
     const own = this.#isOtherProblem(moves) ? this.#store.loadOwn(moves) : [];
-    this.#set(own.length > 0 ? own : moves);
+    if (own.length > 0) this.#set(own);
+    else this.#set(moves, replacement?.wasFromLink);
   }
 
   onChange(listener: () => void): void {
@@ -112,7 +121,7 @@ export class CardSession {
 
   /** Records that the reader made the winning move, even if they saw an answer earlier. */
   markSolved(result?: CardView["result"]): void {
-    this.#borrowedLink = undefined;
+    if (this.#isFromLink) return;
     const last = this.#replaced.pop();
     if (last !== undefined) this.#replaced.push({ ...last, isAnswer: false });
     if (!this.#showsLink) this.#store.saveReplacement(this.#replaced.at(-1));
@@ -131,10 +140,15 @@ export class CardSession {
     return this.#isOtherProblem(moves) ? this.#store.resume(moves) : moves;
   }
 
-  #set(moves: Moves): void {
+  #continuesLink(moves: Moves): boolean {
+    return this.#isFromLink && !this.#store.isStart(moves) && !this.#isOtherProblem(moves);
+  }
+
+  #set(moves: Moves, isFromLink = this.#continuesLink(moves)): void {
     const store = this.#store;
     const hasOwnWork = store.loadOwn(moves).length > 0 || store.isSolved(moves);
-    if (!hasOwnWork || this.#isOtherProblem(moves)) this.#showsLink = false;
+    this.#showsLink = isFromLink || (this.#showsLink && hasOwnWork && !this.#isOtherProblem(moves));
+    this.#isFromLink = isFromLink;
     this.#moves = moves;
     this.#isTouched = true;
     if (!this.#showsLink) {

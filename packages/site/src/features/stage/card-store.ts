@@ -10,6 +10,8 @@ export interface Replacement {
   readonly after: string;
   /** Whether the new moves came from "Show me". */
   readonly isAnswer: boolean;
+  /** Whether the replaced moves were someone else's. Those are never stored. */
+  readonly wasFromLink?: boolean;
 }
 
 const loadMoves = (id: string): Moves => splitMoves(loadItem(getMovesKey(id)) ?? "");
@@ -47,6 +49,11 @@ export class CardStore {
     return own.length > 0 ? own : moves;
   }
 
+  /** Whether the moves are empty, or only start a problem. */
+  isStart(moves: Moves): boolean {
+    return moves.length === (this.#findProblem?.(moves)?.start.length ?? 0);
+  }
+
   isSolved(moves: Moves): boolean {
     return loadItem(getCardSolvedKey(this.getProblemId(moves))) !== undefined;
   }
@@ -65,8 +72,9 @@ export class CardStore {
   }
 
   saveReplacement(replacement: Replacement | undefined): void {
-    if (replacement === undefined) deleteItem(this.#replacementKey);
-    else storeItem(this.#replacementKey, JSON.stringify({ ...replacement, before: joinMoves(replacement.before) }));
+    if (replacement === undefined || replacement.wasFromLink === true) return deleteItem(this.#replacementKey);
+    const { before, after, isAnswer } = replacement;
+    storeItem(this.#replacementKey, JSON.stringify({ before: joinMoves(before), after, isAnswer }));
   }
 
   #write(id: string, moves: Moves): void {

@@ -197,6 +197,8 @@ export const german: UiText = {
     loading: "Wird geladen …",
     solved: "Gelöst.",
     answer: "Lösung:",
+    fromLink:
+      "Dieser Versuch stammt aus einem Link und zählt nicht als Ihr Ergebnis. Beginnen Sie neu, um selbst zu lösen.",
     hint: "Tipp",
     showMe: "Vorführen",
     undo: "Rückgängig",
