@@ -195,6 +195,21 @@ describe.skipIf(whyNoChromium !== undefined)(`the workbench ${whyNoChromium ?? "
     });
   });
 
+  it("brings back a shrunk run together with the settings that it came from", async () => {
+    await visit(async (workbench, page) => {
+      await runFailingSeed(workbench);
+      await getButton(workbench, "Shrink").click();
+      await expect
+        .poll(() => page.evaluate<string>("Object.keys(localStorage).join()"), { timeout: 20_000 })
+        .toContain(":counterexample");
+      await page.reload();
+      await openWorkbench(page);
+      await workbench.getByText("The run is identical, event for event.").first().waitFor();
+      expect(await workbench.locator(".wb-form select").first().inputValue()).toBe(mutant);
+      expect(await workbench.getByLabel("seed", { exact: true }).inputValue()).toBe(String(failingSeed));
+    });
+  });
+
   it("exports the current run in the same formats as the CLI", async () => {
     await visit(async (workbench, page) => {
       await runFailingSeed(workbench);

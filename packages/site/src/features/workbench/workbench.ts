@@ -1,8 +1,6 @@
 import { decodeText, EncodingError } from "@fieldbook/input/decode-text";
 import type { Fault } from "@fieldbook/lab";
-import { getBrowserKey } from "../../shared/browser-work.ts";
 import { make, makeButton } from "../../shared/dom.ts";
-import { loadItem, storeItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { callWorker, warmUp } from "./call-worker.ts";
 import { Controls } from "./controls.ts";
@@ -15,6 +13,7 @@ import { decodeRun, encodeRun } from "./run-link.ts";
 import type { LinkedRun } from "./run-link.ts";
 import type { RunSetup } from "./setup.ts";
 import { createDefaultSetup, exampleRun, SetupError } from "./setup.ts";
+import { StoredRun } from "./stored-run.ts";
 import type { ExportOption, SystemData } from "./system-data.ts";
 import type * as AllViews from "./views.ts";
 
@@ -68,9 +67,7 @@ class Workbench {
   #displayed: RunSetup | undefined;
   /** The run on screen, or the counterexample if there is one. */
   #shown: LinkedRun;
-  readonly #storageKey: string;
-  /** Runs are stored in the order they were shown, although encoding them takes a moment. */
-  #storing = Promise.resolve();
+  readonly #stored: StoredRun;
   #cancelRequest: (() => void) | undefined;
   /** Stops the campaign, which keeps running while the reader opens its runs. */
   #cancelCampaign: (() => void) | undefined;
@@ -80,7 +77,7 @@ class Workbench {
     this.#system = system;
     this.#setup = createDefaultSetup(system.id, system.sizes);
     this.#shown = { setup: { ...this.#setup, ...exampleRun } };
-    this.#storageKey = getBrowserKey("setting", `workbench:${system.id}`);
+    this.#stored = new StoredRun(system.id);
     this.#controls = new Controls(system, () => this.#runFromForm());
     this.#exportOptions = { formats: system.exports, save: (run, format) => this.#saveAs(run, format) };
     this.#shrink = makeButton("Shrink", () => this.#startShrink(false), { hidden: true });
@@ -127,7 +124,7 @@ class Workbench {
       this.#controls.element.addEventListener(type, warmUp, { once: true });
     }
     this.#controls.set(this.#setup);
-    void this.#followLink(isRunFragment(location.hash) ? location.hash : (loadItem(this.#storageKey) ?? ""));
+    void (isRunFragment(location.hash) ? this.#followLink(location.hash) : this.#showStored());
     // A link to another run on this page changes only the fragment.
     addEventListener("hashchange", () => void this.#followLink(location.hash));
   }
@@ -141,6 +138,11 @@ class Workbench {
     this.#lanesContainer.append(lanes.element);
     const { saveFile, showRuns, showTally, formatStatus } = all;
     return { saveFile, showRuns, showTally, formatStatus, lanes, counterexampleView };
+  }
+
+  /** Replaying the counterexample cancels the setup's run, but leaves the setup in the form. */
+  async #showStored(): Promise<void> {
+    for (const fragment of this.#stored.load()) await this.#followLink(fragment);
   }
 
   /** Starts the run in a URL fragment, if any. */
@@ -162,14 +164,7 @@ class Workbench {
   /** Records the run on screen. It replaces the stored one only if the reader made it. */
   #setShown(run: LinkedRun, source: Source): void {
     this.#shown = run;
-    if (source === "reader") this.#storing = this.#storing.then(() => this.#store(run));
-  }
-
-  async #store(run: LinkedRun): Promise<void> {
-    const fragment = await encodeRun(run);
-    storeItem(this.#storageKey, fragment);
-    // Otherwise, a reload would show the link's run again.
-    if (isRunFragment(location.hash)) history.replaceState(history.state, "", fragment);
+    if (source === "reader") this.#stored.save(run);
   }
 
   /** Runs the form's setup. Edited faults are preserved if only the system changed, not the generated plan. */
@@ -217,7 +212,7 @@ class Workbench {
 
   /** Saves the run, passing or failing, as a file that this page and the CLI can replay. */
   #saveRun(): void {
-    this.#saveResponse({ kind: "save", setup: this.#setup, code: this.#system.code }, "the run");
+    this.#saveResponse({ kind: "save", setup: this.#displayed!, code: this.#system.code }, "the run");
   }
 
   #saveResponse(request: WorkerRequest, label: string): void {
@@ -230,7 +225,7 @@ class Workbench {
 
   #startShrink(tryOtherSeeds: boolean): void {
     const { code } = this.#system;
-    this.#request({ kind: "shrink", setup: this.#setup, code, tryOtherSeeds }, "Shrinking…", (response, views) =>
+    this.#request({ kind: "shrink", setup: this.#displayed!, code, tryOtherSeeds }, "Shrinking…", (response, views) =>
       this.#onCounterexample(response, views, "reader"),
     );
   }
