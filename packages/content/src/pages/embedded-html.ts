@@ -9,7 +9,14 @@ import { createTableFrame } from "../render/elements.ts";
 import { calloutKinds } from "./callouts.ts";
 import { htmlElement } from "./page-source.ts";
 import type { PageSource } from "./page-source.ts";
-import { activeTag, allowedTags, findPlaceholders, oftenUnclosedTag, silentTag } from "./placeholder-tags.ts";
+import {
+  activeTag,
+  allowedTags,
+  findPlaceholders,
+  oftenUnclosedTag,
+  readsAsPhrase,
+  silentTag,
+} from "./placeholder-tags.ts";
 
 /** The sanitizer adds this to an author's IDs, so that they can't replace the site's. */
 export const authorIdPrefix = "user-content-";
@@ -157,7 +164,7 @@ function readInlineTag(node: RootContent, closed: ReadonlySet<string>, source: P
   if (node.type !== "html" || tag === undefined) return node;
   const isPlaceholder = /^<\w+(?:\s[^=]*[^=/])?>$/.test(node.value) && !closed.has(tag) && !oftenUnclosedTag.test(tag);
   if ((allowedTags.has(tag) || tag === "font") && !isPlaceholder) return node;
-  if (activeTag.test(tag) && !node.value.startsWith("</")) {
+  if (activeTag.test(tag) && !node.value.startsWith("</") && !readsAsPhrase(node.value)) {
     source.warn(node, `The HTML element <${tag}> isn't supported, so it's shown as text.`, "Put it in backticks.");
   }
   return { type: "text", value: node.value, position: node.position };

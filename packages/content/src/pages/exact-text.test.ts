@@ -64,6 +64,41 @@ it.each([
   expect(publish(markdown).warnings).toMatch(warning);
 });
 
+it.each(["<Script to run…>", "<Style of the message>", "<Template name>", cell("<Dialog with the customer, if any>")])(
+  "shows %j and the rest of its page, but not a real hidden element",
+  (line) => {
+    const real = ["script", "style", "template", "dialog"].map((name) => `<${name}>\nSECRET\n</${name}>`).join("\n\n");
+    const { html } = publish(
+      `${line}\n\n## Steps\n\n\`\`\`sh\n%% a <!-- b\n\`\`\`\n\n${real}\n\nLast <!-- SECRET --> step.`,
+    );
+    expect(html).toContain(/<.*>/.exec(line)![0]);
+    expect(html).toMatch(/<h2.*Steps.*%% a.*Last +step\./s);
+    expect(html).not.toContain("SECRET");
+    expect(publish(`${line}\n\nText.`).warnings).toBe("");
+  },
+);
+
+it.each([
+  "<Dialog>",
+  "<script>",
+  "<template name>",
+  "<Script async>",
+  '<Script src="a.js">',
+  "<Template #header>",
+  "<div hidden>",
+  "<Section hidden until launch>",
+  "<Template for staff>\n\n`a </Template> b`",
+])("stops at an unclosed %j, which may be a real element, and names the fix", (tag) => {
+  const message = catchErrorMessage(() => publish(`Before.\n\n${tag}\n\nSECRET`));
+  expect(message).toMatch(/a\.md:3: .*never closed.*backslash.*add <\//s);
+  expect(message).not.toContain("SECRET");
+});
+
+it.each(["<Dialog>", "<script>", "<Summary of hidden costs>"])("shows %j once it has that backslash", (tag) => {
+  const { html, warnings } = publish(`\\${tag}\n\nAfter.`);
+  expect([html.includes(tag), html.includes("After."), warnings]).toEqual([true, true, ""]);
+});
+
 it("keeps a callout's other attributes out of its title", () => {
   expect(publish(':::note{title="Drain" icon="tap"}\nText.\n:::').html).toContain("<strong>Drain</strong>");
 });

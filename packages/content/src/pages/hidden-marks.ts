@@ -7,6 +7,7 @@ import type { CommentSyntax } from "./comment-syntax.ts";
 import { isAllowedTag } from "./embedded-html.ts";
 import { isHiddenMacro, isHiddenTag, listHidingSelectors } from "./hidden-elements.ts";
 import { findLiteralMarks } from "./literal-marks.ts";
+import { readsAsPhrase } from "./placeholder-tags.ts";
 
 /** A comment's opening characters, an HTML tag, an attribute list, or a block's opening fence. */
 export interface Mark extends Span {
@@ -168,9 +169,18 @@ function findElementEnd(text: string, mark: Mark, name: string, later: readonly 
     if (other.tag?.name === name) depth += other.tag.role === "closes" ? -1 : 1;
     if (depth === 0) return other.end;
   }
+  return isPlaceholder(text, mark, name) ? "text" : "unclosed";
+}
+
+/** Whether a tag that's never closed is a template's placeholder, and can't have been meant to hide anything. */
+function isPlaceholder(text: string, { start, end }: Span, name: string): boolean {
+  const tag = text.slice(start, end);
   // As in "Run helm with <template>" or "<your hidden file>".
-  const isPlaceholder = /^<[\w -]+>$/.test(text.slice(mark.start, mark.end)) && !isAllowedTag(name);
-  return isPlaceholder && !startsLine(text, mark.start) ? "text" : "unclosed";
+  if (/^<[\w -]+>$/.test(tag) && !isAllowedTag(name) && !startsLine(text, start)) return true;
+  // Its closing tag may only look like code, or be cut short.
+  const count = (prefix: string): number =>
+    text.slice(end).split(new RegExp(`${prefix}${escapeRegExp(name)}\\b`, "i")).length;
+  return readsAsPhrase(tag) && count("</\\s*") <= count("<");
 }
 
 /** Blocks between colons can nest, and can have code blocks in them. Any other fence ends as a code block does. */

@@ -1,6 +1,6 @@
 /**
  * Removes comments and hidden elements from Markdown before it's parsed, so that no later step can publish them. When
- * it's unclear where one ends, the rest of the text is left out with a warning, because a leak can't be taken back.
+ * it's unclear where one ends, the rest of the text is left out and reported, because a leak can't be taken back.
  */
 import type { Span } from "../anchors/sentences.ts";
 import { ContentError } from "../content-error.ts";
@@ -14,6 +14,8 @@ export interface HiddenSpan extends Span {
   readonly line: number;
   /** Set if the author may not have meant to hide it. It never quotes the hidden text. */
   readonly warning?: { readonly problem: string; readonly hint: string } | undefined;
+  /** Whether it's an element with no closing tag. Only its author knows how much of the text after it is private. */
+  readonly isUnclosedElement: boolean;
   /** Whether it's a kind of comment that GitHub hides too. */
   readonly isStandard: boolean;
 }
@@ -37,9 +39,14 @@ const countLineBreaks = (text: string): number => text.split("\n").length - 1;
 function findWarning(text: string, mark: Mark, end: number | "unclosed"): HiddenSpan["warning"] {
   const { start, syntax, tag } = mark;
   const hint = "If readers should see the mark itself, put it in backticks.";
+  if (end === "unclosed" && tag !== undefined) {
+    return {
+      problem: `This <${tag.name}> is never closed, so it hides everything after it.`,
+      hint: `If it's a placeholder, put a backslash before its "<". Otherwise, add </${tag.name}> where the hidden text ends.`,
+    };
+  }
   if (end === "unclosed") {
-    const kind = syntax ? "comment" : "hidden block";
-    const problem = `This ${tag ? `hidden <${tag.name}>` : kind} is never closed, so everything after it is left out.`;
+    const problem = `This ${syntax ? "comment" : "hidden block"} is never closed, so everything after it is left out.`;
     return { problem, hint: `Close it. ${hint}` };
   }
   if (syntax?.problem !== undefined) return { problem: syntax.problem, hint: "Keep only the text that readers need." };
@@ -96,6 +103,7 @@ function findHiddenSpans(source: string, allowsHtml: boolean): readonly HiddenSp
       end: span.end,
       line: 1 + countLineBreaks(text.slice(0, mark.start)),
       warning: findWarning(text, mark, end),
+      isUnclosedElement: end === "unclosed" && mark.tag !== undefined,
       isStandard: [htmlComment, definitionComment, mermaidComment].some((syntax) => syntax === mark.syntax),
     });
     if (end === "unclosed") break;
@@ -140,6 +148,7 @@ export const removeHiddenMarkup = (source: string): VisibleText =>
  * ordinary text, such as `{# a #}`.
  *
  * @param location The text's first line.
+ * @throws ContentError if an element is never closed
  */
 export function reportHiddenText(
   spans: readonly HiddenSpan[],
@@ -149,7 +158,10 @@ export function reportHiddenText(
   const locate = ({ line }: HiddenSpan): number => firstLine + line - 1;
   for (const span of spans) {
     const { warning } = span;
-    if (warning) warnings.push(new ContentError({ path, line: locate(span) }, warning.problem, warning.hint));
+    if (warning === undefined) continue;
+    const error = new ContentError({ path, line: locate(span) }, warning.problem, warning.hint);
+    if (span.isUnclosedElement) throw error;
+    warnings.push(error);
   }
   const lines = new Set(spans.filter(({ isStandard, warning }) => !isStandard && !warning).map(locate));
   if (lines.size === 0) return;

@@ -22,6 +22,19 @@ function readsAsProse(name: string, rest: string): boolean {
   return !isElement || /^[A-Z][a-z]/.test(name) || rest.replaceAll(booleanAttribute, "").trim() !== "";
 }
 
+/** The attributes that a script, style, template, or dialog takes without a value, in HTML, Vue, and Astro. */
+const bareAttribute =
+  /^(?:async|defer|nomodule|crossorigin|setup|scoped|module|global|jsx|inert|popover|markdown|[vx]-.*|data-.*|[#:@{].*|\w+:\w+)$/i;
+
+/**
+ * Whether a start tag is a capitalized phrase, such as `<Script to run>`. One word, as in `<Dialog>`, could be a real
+ * element, and so could anything with an attribute, as in `<Script async>` or `<Section hidden until launch>`.
+ */
+export function readsAsPhrase(tag: string): boolean {
+  const words = /^<[A-Z][a-z]+\s+(\S[^=]*)(?<!\/)>$/.exec(tag)?.[1]?.trim().split(/\s+/) ?? [];
+  return words.length > 0 && !words.some((word) => /^hidden\b/i.test(word) || bareAttribute.test(word));
+}
+
 /** Whether a tag that's never closed is part of the command around it, as in `<pre>cp <source> <table></pre>`. */
 const readsAsArgument = (name: string, rest: string): boolean =>
   !/^(?:br|wbr|hr|code)$/i.test(name) && !/=|\/$/.test(rest);
