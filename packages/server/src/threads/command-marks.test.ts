@@ -20,3 +20,17 @@ it.each([
   ["Run `ls`*now*", "Run <code>ls</code><em>now</em>"],
   ["这是**重要**的", "这是<strong>重要</strong>的"],
 ])("keeps the emphasis in %s", (text, html) => expect(renderPost(text)).toBe(`<p>${html}</p>`));
+
+it.each([
+  String.raw`del C:\tmp\*.log C:\*.bak`,
+  String.raw`dir \\files\backups\_old\.git`,
+  String.raw`find . -exec rm {} \;`,
+  String.raw`grep 'a\.b\(c\)' and echo \$HOME`,
+])("keeps the backslashes in %s", (text) => expect(renderPost(text)).toBe(`<p>${text}</p>`));
+
+it.each([
+  [String.raw`\*not emphasis\* and pg\_ctl`, "*not emphasis* and pg_ctl"],
+  [String.raw`1\. Not a list`, "1. Not a list"],
+  // A decision's memo escapes all of its text.
+  [String.raw`C:\\tmp\\\*.log`, String.raw`C:\tmp\*.log`],
+])("still reads the escapes in %s", (text, shown) => expect(renderPost(text)).toBe(`<p>${shown}</p>`));

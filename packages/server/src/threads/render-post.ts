@@ -7,7 +7,7 @@ import { setImmediate } from "node:timers/promises";
 import rehypeStringify from "rehype-stringify";
 import { unified } from "unified";
 import { VersionedCache } from "../versioned-cache.ts";
-import { keepCommandMarks } from "./command-marks.ts";
+import { keepCommandBackslash, keepCommandMarks } from "./command-marks.ts";
 import { resolveMention, mention } from "./mentions.ts";
 import { escapeText } from "./pages/html.ts";
 
@@ -132,6 +132,7 @@ function highlightMentions(node: Element | Root, mentioned: readonly string[]): 
  */
 const markdown = new MarkdownIt({ html: false, linkify: true });
 markdown.linkify.set({ fuzzyLink: false });
+markdown.inline.ruler.before("escape", "command-backslash", keepCommandBackslash);
 const writer = unified().use(rehypeStringify).freeze();
 
 /** More deeply nested posts are shown as plain text, because the parser would drop content. */
