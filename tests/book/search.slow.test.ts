@@ -71,3 +71,11 @@ it.each([
   const top = search.search(query).slice(0, 2);
   expect(top.map(({ entry }) => entry.id)).toContainEqual(expect.stringContaining(page));
 });
+
+it.each([
+  ["customers charged twice", "why-was-a-message-or-job-processed-twice"],
+  ["twilio outage", "a-provider-or-dependency-is-down"],
+  ["stripe outage", "a-provider-or-dependency-is-down"],
+])("Enter opens the emergency for %s", (query, page) => {
+  expect(search.search(query)[0]?.entry.id).toContain(page);
+});
