@@ -33,6 +33,14 @@ it.each([
   expect(getStatus(edit(tenfold, name, "Ann"))).toBe("Decided");
 });
 
+it("keeps a signature on an ambiguous number if the reader confirms the reading that was signed", () => {
+  const entries = edit({ ...chosen, [cost]: "3" }, name, "Ann");
+  const numbers = "what-saved-means.signed-numbers";
+  const stored = { ...entries, [cost]: "3.000", [numbers]: entries[numbers]!.replace("Cost=3&", "Cost=3.000&") };
+  expect(stored[numbers]).toContain("3.000");
+  expect(["3", "3,000"].map((text) => getStatus(edit(stored, cost, text)))).toEqual(["Decided", "Proposed"]);
+});
+
 it("keeps a lapsed signature out of the memo, and explains it in the roll-up", () => {
   const tenfold = edit(signed, cost, "30000");
   const memo = formatMemo(decision, tenfold, { today, link: "", checked: new Set() });

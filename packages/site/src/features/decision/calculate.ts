@@ -7,7 +7,7 @@ import type { Entries } from "./entry-keys.ts";
 import { formatInput, formatPlain, formats } from "./format-number.ts";
 
 /** Accepts "$1,200" and "80%". Rejects "1,2", which means different things in different countries. */
-function parseNumber(text: string): number {
+export function parseNumber(text: string): number {
   const digits = text.replaceAll(/^\$|%$|\s|,(?=\d{3}\b)/g, "");
   return /^(?:\d+\.?\d*|\.\d+)$/.test(digits) ? Number(digits) : Number.NaN;
 }

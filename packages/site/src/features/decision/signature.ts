@@ -2,7 +2,8 @@
  * A signature covers the numbers and the price that the signer saw. They're stored with it and compared on every read,
  * because they can change through an edit, a link, an import, another device, or a new version of the handbook.
  */
-import { calculateDecision, fillPlain, pickAnswer, readInputs } from "./calculate.ts";
+import type { DecisionInput } from "@fieldbook/content/browser";
+import { calculateDecision, fillPlain, parseNumber, pickAnswer, readInputs } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey } from "./entry-keys.ts";
 import type { Entries } from "./entry-keys.ts";
@@ -42,8 +43,12 @@ export function checkSignature(
   if (signed === undefined) return { holds: "unknown", price: undefined };
   const [before, now] = [readInputs(decision, signed).values, readInputs(decision, entries).values];
   const price = signed[priceParam];
+  // A signed "20.000" is rejected as ambiguous, but it was read as 20 when it was signed.
+  const isUnchanged = (input: DecisionInput): boolean =>
+    Object.is(before[input.name], now[input.name]) ||
+    parseNumber(signed[getInputKey(decision.id, input)] ?? "") === now[input.name];
   const holds =
-    decision.inputs.every(({ name, isImplied }) => isImplied === true || Object.is(before[name], now[name])) &&
+    decision.inputs.every((input) => input.isImplied === true || isUnchanged(input)) &&
     (price === undefined || listNumbers(price) === listNumbers(formatPrice(decision, entries)));
   return { holds, price: listNumbers(price ?? "") === "" ? undefined : price };
 }
