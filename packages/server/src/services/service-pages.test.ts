@@ -93,6 +93,13 @@ describe("the service pages", () => {
     expect(await get("/services/reviews.jsonl")).toBe("");
   });
 
+  it("show a review's note as it was typed", async () => {
+    const form = { name: "Ada", "result.release-undone": "failed", "note.release-undone": "kubectl rollout undo hung" };
+    await post("/services/shop/review/", form);
+    for (const path of ["/services/shop/", "/services/shop/review/"])
+      expect(await get(path)).toContain("kubectl rollout undo hung; Ada");
+  });
+
   it("preserve a review's input after an error, and produce a record to commit", async () => {
     const form = {
       key: "a",

@@ -54,8 +54,13 @@ export function describeNextStep({ item, result, message, until }: ItemResult): 
   return result === "waived" ? `Renew the waiver, or do it now: ${step}` : step;
 }
 
+/** The reason for a sign-off or a waiver starts with the reviewer's note, which may be a command. */
+const startsWithNote = ({ result, collected }: ItemResult): boolean =>
+  result === "waived" || (collected !== undefined && (result === "passed" || result === "failed"));
+
 /** Formats a finding's reason as a sentence. */
-export const formatReason = ({ message }: ItemResult): string => `${capitalize(message)}.`;
+export const formatReason = (finding: ItemResult): string =>
+  `${startsWithNote(finding) ? finding.message : capitalize(finding.message)}.`;
 
 const lossDescriptions: Readonly<Record<Loss, string>> = {
   data: "it could permanently lose data, money, or customer trust",
