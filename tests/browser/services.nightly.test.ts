@@ -36,6 +36,37 @@ describe.skipIf(whyNoChromium !== undefined)(`the service pages ${whyNoChromium 
     });
   });
 
+  it("keep an unsigned review after its tab closes, and after an error, until it's signed", async () => {
+    await site.visit("/services/", {}, async (first) => {
+      const open = async (path: string) => {
+        const page = await first.context().newPage();
+        await page.goto(site.url + path, { waitUntil: "networkidle" });
+        return page;
+      };
+      const [form, otherForm] = [`${payments}review/`, "/services/gateway/review/"];
+      const note = '[name="note.rollback-was-done"]';
+      for (const path of [otherForm, form]) {
+        const page = await open(path);
+        await page.check('[name="result.rollback-was-done"][value="waived"]');
+        await page.fill(note, path);
+        await page.close();
+      }
+      const rejected = await open(form);
+      await rejected.getByText("entered earlier").waitFor();
+      await rejected.fill('[name="name"]', "Ada");
+      await rejected.click("text=Sign the review");
+      await rejected.getByText("1 item needs fixing").waitFor();
+      await rejected.close();
+      const signed = await open(form);
+      expect(await signed.inputValue(note)).toBe(form);
+      await signed.check('[name="result.rollback-was-done"][value="passed"]');
+      await signed.click("text=Sign the review");
+      await signed.waitForURL("**/reviews/**", { waitUntil: "networkidle" });
+      expect(await (await open(form)).inputValue(note)).toBe("");
+      expect(await (await open(otherForm)).inputValue(note)).toBe(otherForm);
+    });
+  });
+
   it("accept a review without JavaScript, report missing fields, and keep the input", async () => {
     await site.visit(`${payments}review/`, { withoutScripts: true, viewport: narrow }, async (page) => {
       const getField = (name: string) => page.locator(`[name="${name}.rollback-was-done"]`);

@@ -55,7 +55,8 @@ export function renderReviewPage({ summary, actor, now, submitted = {}, formErro
   return markup`<h1>Review of ${summary.service}</h1>
     <p>Go through the list item by item. Items left as “No change” keep their current result.</p>
     ${formError !== undefined && markup`<p class="threads-error" role="alert">${formError}</p>`}
-    <form class="threads-form" method="post" action="${getServiceUrl(summary.service)}review/">
+    <form class="threads-form" method="post" action="${getServiceUrl(summary.service)}review/" data-keep-draft>
+      <p class="threads-created" data-draft-note hidden>These are the answers that you entered earlier and didn't sign. Check that they're still true.</p>
       ${renderKeyField(submitted)}${renderAuthorField(actor)}
       <ol class="review-lines">${lines.map((finding) => renderItemField(finding, now, submitted))}</ol>
       ${
@@ -100,7 +101,7 @@ export function renderSignedReviewPage(review: ServiceReview, titles: ReadonlyMa
     .filter(Boolean)
     .map((line) => JSON.parse(line) as Readonly<Record<string, string | undefined>>);
   return markup`<h1>Review of ${review.service}</h1>
-    <p>Signed by <bdi>${review.name}</bdi>, ${formatTime(review.signedAt)}.</p>
+    <p data-signed>Signed by <bdi>${review.name}</bdi>, ${formatTime(review.signedAt)}.</p>
     <ul class="review-signed">${lines.map(
       ({ item = "", result, note, link, waived, until }) =>
         markup`<li><span class="service-tag">${result ?? `waived until ${until ?? ""}`}</span> ${titles.get(item) ?? item}

@@ -24,7 +24,11 @@ function describeUnsaved(storage: Storage): readonly string[] {
   const hasDrafts = listKeys(storage).some((key) =>
     key.startsWith(getParkedKey(state.account ?? "", "fieldbook-draft:")),
   );
-  return [...new Set(own), ...describeBrowserWork(listKeys(storage)), ...(hasDrafts ? ["Unsent comments"] : [])];
+  return [
+    ...new Set(own),
+    ...describeBrowserWork(listKeys(storage)),
+    ...(hasDrafts ? ["Unsent comments and reviews"] : []),
+  ];
 }
 
 const listOthersWork = (storage: Storage): readonly string[] =>

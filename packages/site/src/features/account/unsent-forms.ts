@@ -1,6 +1,6 @@
 /**
  * Keeps input to the server's forms, such as a reply or a service review, when someone else signs in.
- * A new post also survives closing the tab.
+ * A new post or an unsigned review also survives closing the tab.
  */
 import { getParkedKey } from "../../shared/parked-work.ts";
 import { parseFields } from "../../shared/storage.ts";
@@ -42,15 +42,46 @@ export function parkForms(owner: string): void {
     localStorage.setItem(getParkedKey(owner, getDraftName()), JSON.stringify(Object.fromEntries(edits)));
 }
 
-export function restoreForms(): void {
-  const edits = parseFields(loadDraft(getDraftName()));
+function fillFields(draft: string | null): void {
+  const edits = parseFields(draft);
   for (const field of listFields()) {
     const value = edits[getId(field)];
     if (typeof value === "string") field.value = value;
     else if (typeof value === "boolean" && isCheckable(field)) field.checked = value;
   }
+}
+
+export function restoreForms(): void {
+  deleteSignedDraft();
+  for (const form of document.querySelectorAll<HTMLFormElement>("form[data-keep-draft]")) keepUntilSigned(form);
+  fillFields(loadDraft(getDraftName()));
   saveDraft(getDraftName(), "");
   for (const field of listFields()) if (isNewPost(field)) keepUntilSent(field);
+}
+
+/** Holds the name of the draft that this tab has just submitted. */
+const submittedKey = "fieldbook-tab-submitted";
+
+/** A review can be rejected, or its session can expire, so its draft stays until the response says that it's signed. */
+function deleteSignedDraft(): void {
+  const name = sessionStorage.getItem(submittedKey);
+  sessionStorage.removeItem(submittedKey);
+  if (name !== null && document.querySelector("[data-signed]") !== null) saveDraft(name, "");
+}
+
+function keepUntilSigned(form: HTMLFormElement): void {
+  const name = `fieldbook-draft:${location.pathname}:review`;
+  // A rejected form comes back with its values.
+  const draft = "posted" in document.documentElement.dataset ? null : loadDraft(name);
+  fillFields(draft);
+  form.querySelector<HTMLElement>("[data-draft-note]")!.hidden = draft === null;
+  form.addEventListener("input", () => {
+    const values = listFields()
+      .filter((field) => field.form === form && field.value !== "" && (!isCheckable(field) || field.checked))
+      .map((field) => [getId(field), isCheckable(field) || field.value]);
+    saveDraft(name, values.length === 0 ? "" : JSON.stringify(Object.fromEntries(values)));
+  });
+  form.addEventListener("submit", () => sessionStorage.setItem(submittedKey, name));
 }
 
 /** An edit's form starts with the post's text, which may have changed by the time its author returns. */

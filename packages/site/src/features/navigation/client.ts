@@ -5,6 +5,9 @@ import { hasReadChapter, isDone, setDone, watchProgress } from "../course/progre
 import { recordVisitUnlessBack } from "../course/last-visit.ts";
 
 if (hasAccount()) void trackImport(import("../account/client.ts"));
+// A server without accounts has forms too.
+else if (document.querySelector(".threads-main") !== null)
+  void trackImport(import("../account/unsent-forms.ts")).then(({ restoreForms }) => restoreForms());
 
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getStepKey = (element: Element): string => element.closest<HTMLElement>("[data-step]")?.dataset["step"] ?? "";
