@@ -195,6 +195,24 @@ describe.skipIf(whyNoChromium !== undefined)(`an on-call drill ${whyNoChromium ?
     });
   }, 180_000);
 
+  it("keeps a team's run while another team's link is played, and after its tab closes", async () => {
+    await site.visit(`${path}#as.commander`, {}, async (page) => {
+      await press(page, "Acknowledge", "Wait 1 min");
+      await expectTime(page, "3:14");
+      const other = await page.context().newPage();
+      await other.goto(`${site.url}${path}#as.commander,phone.4,wait,wait`);
+      await press(other, "Wait 1 min", "End drill");
+      await other.close();
+      await press(page, "Wait 1 min");
+      await expectTime(page, "3:15");
+      await page.goto(`${site.url}/practice/`);
+      await page.goto(`${site.url}${path}#as.commander`);
+      await press(page, "Resume your run");
+      await expectTime(page, "3:15");
+      expect(page.url()).toContain("#as.commander,phone,wait,wait");
+    });
+  }, 180_000);
+
   it("has a facilitator's sheet with the answers expanded", async () => {
     await site.visit(`${path}#sheet`, {}, async (page) => {
       await getButton(page, "Print").waitFor();

@@ -16,7 +16,6 @@ import type { Drill, DrillState, Move, Role, Scores } from "@fieldbook/drills";
 import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { patch } from "../../drawing/dashboard/patch.ts";
-import { storeItem, loadItem } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
 import { applyCommand } from "./apply-command.ts";
 import { readChallenge } from "./challenge.ts";
@@ -24,7 +23,6 @@ import type { Challenge } from "./challenge.ts";
 import { adjust, initialControls } from "./controls.ts";
 import type { Controls, CopyResult } from "./controls.ts";
 import { renderDebrief } from "./debrief-view.ts";
-import { getAttemptKey } from "./drill-data.ts";
 import type { DrillData } from "./drill-data.ts";
 import { formatAnnouncement, renderConsole, renderPaged } from "./drill-view.ts";
 import { decodeFragment, formatFragment } from "./fragment.ts";
@@ -32,7 +30,8 @@ import { renderButton } from "./parts.ts";
 import { SavedRun } from "./saved-run.ts";
 import { storeResult } from "./store-result.ts";
 import { getRoleLink, renderDrillOver } from "./team-view.ts";
-import { TeamWindows } from "./team-windows.ts";
+import { shouldFollow, TeamWindows } from "./team-windows.ts";
+import type { TeamUpdate } from "./team-windows.ts";
 import { isDecisionMaker } from "./view-state.ts";
 import type { ViewState } from "./view-state.ts";
 import type { WorkerRequest, WorkerResponse } from "./worker.ts";
@@ -55,7 +54,7 @@ class Player {
   readonly #live = document.createElement("p");
   readonly #worker = new Worker(new URL("./worker.ts", import.meta.url), { type: "module" });
   readonly #windows: TeamWindows;
-  readonly #saved: SavedRun;
+  #saved: SavedRun;
   /** The player's role in team play. The drill then has only that role's panels. */
   #role: Role | undefined;
   #drill: Drill;
@@ -85,8 +84,8 @@ class Player {
     this.#worker.addEventListener("message", ({ data }: MessageEvent<WorkerResponse>) => this.#show(data));
     this.#worker.addEventListener("error", () => this.#fail());
     this.#windows = new TeamWindows(this.#data.id, {
-      currentMoves: () => (this.#state?.phase === "working" ? this.#teamMoves() : ""),
-      follow: (moves) => this.#join(moves),
+      catchUp: () => (this.#role !== undefined && this.#state?.phase === "working" ? this.#toUpdate("") : undefined),
+      follow: (update) => this.#join(update),
     });
     this.#setRole(undefined);
     this.#container.addEventListener("click", ({ target }) => {
@@ -122,12 +121,12 @@ class Player {
     if (roleChanged) this.#setRole(listRoles(this.#data.drill).find((role) => role.id === id));
     const moves = readMoves(fragment, this.#drill);
     const challenge = readChallenge(fragment);
-    const isSame = formatFragment(challenge, moves) === formatFragment(this.#challenge, this.#moves);
+    const isSame = formatFragment(challenge, moves) === this.#fragment;
     if (!isFirst && !wasDocument && !roleChanged && isSame) return;
     this.#challenge = challenge;
     if (!isFirst) this.#focus = ["#oc-ask", "#oc-headline"];
     // A team's devices don't communicate, so they all have to start with the same attempt.
-    this.#nextAttempt = this.#role === undefined ? (challenge?.attempt ?? this.#loadAttempt()) : 0;
+    this.#nextAttempt = this.#role === undefined ? (challenge?.attempt ?? this.#saved.nextAttempt) : 0;
     this.#controls = initialControls;
     this.#state = undefined;
     this.#play(moves);
@@ -141,25 +140,33 @@ class Player {
     if (note !== null && this.#saved.hasNewNote) note.value = this.#saved.loadNote();
   }
 
-  #loadAttempt(): number {
-    const stored = loadItem(getAttemptKey(this.#data.id)) ?? "";
-    return /^\d{1,3}$/.test(stored) ? Number(stored) : 0;
-  }
-
   /** Returns the team's moves in link format, or an empty string in solo play. */
   #teamMoves(): string {
     return this.#role === undefined ? "" : serializeMoves(listTeamMoves(this.#moves));
   }
 
-  #join(team: string): void {
-    if (this.#role === undefined || this.#root.dataset["text"] !== undefined || team === this.#teamMoves()) return;
+  get #fragment(): string {
+    return formatFragment(this.#challenge, this.#moves);
+  }
+
+  #toUpdate(before: string): TeamUpdate {
+    return { before, after: this.#teamMoves(), isOwn: this.#saved.isOwn(this.#fragment) };
+  }
+
+  #join(update: TeamUpdate): void {
+    if (this.#role === undefined || this.#root.dataset["text"] !== undefined) return;
+    if (!shouldFollow(this.#teamMoves(), update)) return;
+    const [before, team] = [this.#fragment, update.after];
     this.#controls = { ...this.#controls, selection: {} };
     if (team === "") this.#nextAttempt = (getAttempt(this.#moves) + 1) % maxAttempts;
     this.#play(joinTeam(this.#moves, readMoves(team, this.#drill)));
+    if (update.isOwn) this.#saved.start(this.#fragment);
+    else if (team !== "") this.#saved.advance(before, this.#fragment);
   }
 
   #setRole(role: Role | undefined): void {
     this.#role = role;
+    this.#saved = new SavedRun(this.#data.id, role?.id);
     this.#drill = applyRole(this.#data.drill, role);
     // One person may play several roles in separate windows, so each title names its role.
     document.title = role === undefined ? title : `${role.name}: ${title}`;
@@ -184,7 +191,7 @@ class Player {
   }
 
   #updateLink(): void {
-    const moves = formatFragment(this.#challenge, this.#moves);
+    const moves = this.#fragment;
     const solo = moves === "" ? location.pathname + location.search : `#${moves}`;
     history.replaceState(history.state, "", this.#role === undefined ? solo : getRoleLink(this.#role, moves));
   }
@@ -236,9 +243,9 @@ class Player {
     if (this.#state !== undefined && state.phase !== this.#state.phase) this.#focus = ["#oc-ask", "#oc-headline"];
     // Opening a debrief's link finishes nothing.
     const hasFinished = this.#state !== undefined && this.#state.debrief === undefined && state.debrief !== undefined;
-    const fragment = this.#role === undefined ? formatFragment(this.#challenge, this.#moves) : undefined;
-    if (hasFinished && this.#saved.counts(fragment)) storeResult(this.#data, this.#moves, state.debrief);
-    else if (hasFinished && fragment !== undefined) this.#controls = { ...this.#controls, isFromLink: true };
+    if (hasFinished && this.#saved.counts(this.#fragment)) storeResult(this.#data, this.#moves, state.debrief);
+    if (hasFinished && !this.#saved.isOwn(this.#fragment)) this.#controls = { ...this.#controls, isFromLink: true };
+    if (state.phase !== "working" && !isDecisionMaker(this.#role)) this.#saved.end(this.#fragment);
     this.#state = state;
     this.#setBusy(false);
     if (state.debrief !== undefined) void this.#linkPlayground();
@@ -285,7 +292,7 @@ class Player {
 
   #drawPaged(): void {
     const { fragment, isUnfinished } = this.#saved;
-    const saved = fragment === undefined || this.#role !== undefined ? undefined : { isUnfinished };
+    const saved = fragment === undefined ? undefined : { isUnfinished };
     this.#draw(renderPaged(this.#drill, this.#role, true, this.#challenge, saved));
   }
 
@@ -309,8 +316,9 @@ class Player {
     const [, name = "", value = ""] = /^([^.]*)\.?(.*)$/s.exec(command)!;
     if (name === "copy") return void this.#copyPostmortem();
     if (name === "share") return void this.#copyChallenge(value);
-    if (name === "resume") return location.replace(`#${this.#saved.fragment ?? ""}`);
-    const replacesRun = name === "phone" && this.#role === undefined && this.#saved.isUnfinished;
+    const saved = this.#saved.fragment ?? "";
+    if (name === "resume") return location.replace(this.#role ? getRoleLink(this.#role, saved) : `#${saved}`);
+    const replacesRun = name === "phone" && this.#saved.isUnfinished;
     if (replacesRun && !confirm("Start a new run? This deletes your unfinished run of this drill.")) return;
     if (name === "print") return print();
     const adjusted = adjust(pickDrill(this.#drill, this.#moves), this.#controls, name, value);
@@ -347,14 +355,12 @@ class Player {
       this.#controls = initialControls;
       this.#nextAttempt = (getAttempt(this.#moves) + 1) % maxAttempts;
     }
-    if (name === "phone" && this.#role === undefined) {
-      storeItem(getAttemptKey(this.#data.id), String((this.#nextAttempt + 1) % maxAttempts));
-      this.#saved.start(formatFragment(this.#challenge, moves));
-    } else if (name !== "again" && this.#role === undefined) {
-      this.#saved.advance(formatFragment(this.#challenge, this.#moves), formatFragment(this.#challenge, moves));
-    }
+    if (name === "phone" && this.#role === undefined) this.#saved.setNextAttempt((this.#nextAttempt + 1) % maxAttempts);
+    const [before, teamBefore] = [this.#fragment, this.#teamMoves()];
     this.#play(moves);
-    if (this.#role !== undefined) this.#windows.postUpdate(this.#teamMoves());
+    if (name === "phone") this.#saved.start(this.#fragment);
+    else if (name !== "again") this.#saved.advance(before, this.#fragment);
+    if (this.#role !== undefined) this.#windows.post(this.#toUpdate(teamBefore));
   }
 
   async #copyChallenge(fragment: string): Promise<void> {

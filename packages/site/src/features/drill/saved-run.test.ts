@@ -5,10 +5,10 @@ import { SavedRun } from "./saved-run.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
-function open(entries: Readonly<Record<string, string>>) {
+function open(entries: Readonly<Record<string, string>>, roleId?: string) {
   const storage = createMemoryStorage(entries);
   vi.stubGlobal("localStorage", storage).stubGlobal("dispatchEvent", () => true);
-  return { storage, saved: new SavedRun("d") };
+  return { storage, saved: new SavedRun("d", roleId) };
 }
 
 const unfinished = "phone,wait";
@@ -46,6 +46,27 @@ it("counts a replay from the debrief of a result that has no stored run", () => 
 });
 
 it("only counts a team's run if the reader has no result", () => {
-  expect(open({}).saved.counts(undefined)).toBe(true);
-  expect(open({ [getPlayedKey("d")]: "10" }).saved.counts(undefined)).toBe(false);
+  const counts = [{}, { [getPlayedKey("d")]: "10" }].map((own) => {
+    const { saved } = open(own, "commander");
+    saved.start(finished);
+    return saved.counts(finished);
+  });
+  expect(counts).toEqual([true, false]);
+});
+
+it("neither stores nor counts another team's link", () => {
+  const { storage, saved } = open({}, "commander");
+  saved.advance(unfinished, finished);
+  expect([saved.counts(finished), readAll(storage)]).toEqual([false, {}]);
+});
+
+it("keeps each role's run until it ends, apart from the solo run", () => {
+  const { saved } = open({ [getRunKey("d")]: "phone.1" }, "scribe");
+  const listRuns = () => [undefined, "scribe", "commander"].map((role) => new SavedRun("d", role).fragment);
+  saved.start(unfinished);
+  expect(new SavedRun("d", "scribe").isOwn(unfinished)).toBe(true);
+  saved.end("phone.2,hand-over");
+  expect(listRuns()).toEqual(["phone.1", unfinished, undefined]);
+  saved.end(unfinished);
+  expect(listRuns()).toEqual(["phone.1", undefined, undefined]);
 });

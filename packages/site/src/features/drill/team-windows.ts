@@ -1,12 +1,24 @@
-/** The team's moves, or a request for them from a window that just joined. */
-type ChannelMessage = { readonly moves: string } | { readonly joins: true };
+/** One change to the team's moves, which are in link format. */
+export interface TeamUpdate {
+  readonly before: string;
+  readonly after: string;
+  /** Whether the run was started in this browser, and not from someone else's link. */
+  readonly isOwn: boolean;
+}
+
+/** An update, or a request for one from a window that just joined. */
+type ChannelMessage = TeamUpdate | { readonly joins: true };
 
 interface TeamWindow {
-  /** Returns the team's moves while the drill is running, and an empty string otherwise. */
-  currentMoves(): string;
+  /** Returns an update from no moves to the current ones, if the drill is running. */
+  catchUp(): TeamUpdate | undefined;
   /** Called when another window makes or undoes a move. */
-  follow(moves: string): void;
+  follow(update: TeamUpdate): void;
 }
+
+/** A window only follows its own run, so that playing another team's link in a second window doesn't replace it. */
+export const shouldFollow = (moves: string, { before, after }: TeamUpdate): boolean =>
+  moves !== after && (moves === before || moves === "");
 
 /**
  * Syncs the roles that are open in one browser, so that a player with several windows presses each button once. Nothing
@@ -18,21 +30,18 @@ export class TeamWindows {
   constructor(drillId: string, thisWindow: TeamWindow) {
     this.#channel = new BroadcastChannel(`on-call:${drillId}`);
     this.#channel.addEventListener("message", ({ data }: MessageEvent<ChannelMessage>) => {
-      if ("moves" in data) thisWindow.follow(data.moves);
-      else if (thisWindow.currentMoves() !== "") this.postUpdate(thisWindow.currentMoves());
+      if ("after" in data) return thisWindow.follow(data);
+      const update = thisWindow.catchUp();
+      if (update !== undefined) this.post(update);
     });
   }
 
   /** Asks the other windows for the current moves. */
   join(): void {
-    this.#post({ joins: true });
+    this.post({ joins: true });
   }
 
-  postUpdate(moves: string): void {
-    this.#post({ moves });
-  }
-
-  #post(message: ChannelMessage): void {
+  post(message: ChannelMessage): void {
     this.#channel.postMessage(message);
   }
 }
