@@ -169,10 +169,14 @@ describe.skipIf(!hasRootlessPodman())("rehearse --container (needs rootless Podm
     const tested = await run("starter", .../(?<=--no-install fieldbook ).*/u.exec(workflow)![0].split(" "));
     expect(tested.status, tested.out + tested.err).toBe(0);
     expect((await run("starter", "rehearse")).out).toContain("0 of 1 passed");
-    const { typeAfter, ended } = play("starter/pages/postmortems/playable.md");
+    const track = "https://handbook.example.org/tracks/on-call/";
+    const { typeAfter, ended } = play(`starter/pages/postmortems/playable.md --link ${track}`);
     const fix = "systemctl disable --now report; ssh db1 systemctl restart postgresql; exit";
     await typeAfter(/\(rehearsal: .*\) app:/u, `${fix}\r`);
-    await typeAfter(/postmortems\/playable, 1 of 1 passed.*is over/su, "leave\r");
+    await typeAfter(
+      /postmortems\/playable, 1 of 1 passed.*\/on-call\/#\S*postmortems%2Fplayable.*is over/su,
+      "leave\r",
+    );
     await ended;
     expect((await run("starter", "rehearse")).out).toContain("1 of 1 passed");
   });
