@@ -21,6 +21,8 @@ export interface EditionOutline {
   readonly labels: ReadonlyMap<string | undefined, string | undefined>;
   /** The IDs of the pages and blocks that the edition hides. */
   readonly hidden: ReadonlySet<string>;
+  /** The next `publishDate` or `expiryDate`, in milliseconds since 1970, or `Infinity`. */
+  readonly validUntil: number;
   readonly companies: readonly string[];
   readonly owners: DirectoryOwners;
   readonly vocabulary: Pick<Vocabulary, "merges" | "rerunClaims" | "retiredClaims">;
@@ -50,6 +52,7 @@ export function outlineEdition(pages: readonly Chapter[], assembly: Assembly): E
     included: reader.included,
     labels,
     hidden,
+    validUntil: reader.unpublished.validUntil,
     companies: reader.companies,
     owners: reader.owners,
     vocabulary: { merges, rerunClaims, retiredClaims },

@@ -94,9 +94,22 @@ const normalizeKey = (key: string): string =>
 /** The groups whose settings apply to the whole page. `sidebar.hidden` and `search.exclude` don't. */
 const pageGroup = /^(?:params|extra|meta|metadata|build|cascade|\d+)$/;
 
+/** Hugo publishes a page between these two dates. */
+const [startKey, endKey] = [/^(?:publish|pub)date$/, /^(?:expiry|unpublish)date$/];
+
+const splitKeys = ({ keys }: Setting): readonly string[] => keys.flatMap((key) => key.split(".")).map(normalizeKey);
+
+/** Lists the times at which these settings may start or stop keeping a page private, in milliseconds since 1970. */
+export const listScheduledTimes = (settings: readonly Setting[]): readonly number[] =>
+  settings
+    .filter((setting) => splitKeys(setting).some((key) => startKey.test(key) || endKey.test(key)))
+    .map(({ value }) => Date.parse(value.trim()))
+    .filter(Number.isFinite);
+
 /** Whether another tool would keep a page with this setting from its readers. */
-export function isPrivateSetting({ keys, value: written, isBare }: Setting): boolean {
-  const path = keys.flatMap((key) => key.split(".")).map(normalizeKey);
+export function isPrivateSetting(setting: Setting): boolean {
+  const { value: written, isBare } = setting;
+  const path = splitKeys(setting);
   const key = path.findLast((name) => !/^\d+$/.test(name)) ?? "";
   const value = written.trim();
   if (/^(?:private|confidential|passwords?)$/.test(key)) return value !== "" && !isFalse(value);
@@ -112,9 +125,8 @@ export function isPrivateSetting({ keys, value: written, isBare }: Setting): boo
   // Mintlify lists the groups that can.
   if (key === "groups") return value !== "" && !isFalse(value);
   if (key === "if") return value.includes("visitor.");
-  // Hugo publishes a page between these two dates.
-  if (/^(?:publish|pub)date$/.test(key)) return Date.parse(value) > Date.now();
-  if (/^(?:expiry|unpublish)date$/.test(key)) return Date.parse(value) <= Date.now();
+  if (startKey.test(key)) return Date.parse(value) > Date.now();
+  if (endKey.test(key)) return Date.parse(value) <= Date.now();
   // Pelican doesn't publish a draft. In YAML front matter, it's the status of a proposal that people should read.
   if (key === "status" && isBare && /^draft$/i.test(value)) return true;
   if (key === "status") return /^(?:private|hidden|confidential|unpublished)$/i.test(value);

@@ -127,6 +127,16 @@ it.each([
   expect(failsStrict(warnings, undefined)).toBe(true);
 });
 
+it.each<[Record<string, string>, string | undefined]>([
+  [{ "pages/b.md": "---\nexpiryDate: 2998-01-01\n---\nText." }, "2998-01-01"],
+  [{ "pages/b.md": "---\npublishDate: 2997-01-01\nexpiryDate: 2998-01-01\n---\nText." }, "2997-01-01"],
+  [{ "pages/b/c.md": "Text.", "pages/b/.meta.yml": "expiry_date: 2996-01-01" }, "2996-01-01"],
+  [{ "pages/b.md": "---\npublishDate: 2020-01-01\ndate: 2999-01-01\n---\nText." }, undefined],
+])("knows when a date in %j will change what's published", (files, day) => {
+  writeEdition("", { "pages/a.md": "Public.", ...files });
+  expect(assemble().outline.validUntil).toBe(day === undefined ? Infinity : Date.parse(day));
+});
+
 it("publishes a page that's only left out of menus, search, or Git", () => {
   const keys = "nav_exclude: true\nsearch: { exclude: true }\nsidebar: { hidden: true }\nhide: [toc]\nrobots: noindex";
   writeEdition("", {

@@ -9,6 +9,7 @@ import { findOwningIncident } from "./incident-dirs.ts";
 import {
   isDraftSetting,
   isPrivateSetting,
+  listScheduledTimes,
   readFileSettings,
   readRawFrontMatter,
   readSettings,
@@ -40,8 +41,19 @@ const listAncestors = (file: string): readonly string[] =>
 
 type DirectorySettings = readonly (readonly [file: string, settings: readonly Setting[]])[];
 
-/** The settings of the directories that have been read, by local path. */
-type SettingsCache = Map<string, DirectorySettings>;
+/** The settings that have been read so far. */
+class SettingsRead {
+  /** By the directory's local path. */
+  readonly directories = new Map<string, DirectorySettings>();
+  /** The first time after this object was created that one of the settings may take effect, or `Infinity`. */
+  nextChange = Infinity;
+  readonly #createdAt = Date.now();
+
+  record(settings: readonly Setting[]): void {
+    for (const time of listScheduledTimes(settings))
+      if (time > this.#createdAt) this.nextChange = Math.min(this.nextChange, time);
+  }
+}
 
 /** Lists the files in which Material for MkDocs, Hugo, and Eleventy set keys for a whole directory. */
 function listDirectorySettings(dir: EditionDir, parent: string): DirectorySettings {
@@ -59,13 +71,15 @@ function listDirectorySettings(dir: EditionDir, parent: string): DirectorySettin
   ];
 }
 
-function findInheritedPrivacy(dir: EditionDir, file: string, cache: SettingsCache): Privacy | undefined {
+function findInheritedPrivacy(dir: EditionDir, file: string, read: SettingsRead): Privacy | undefined {
+  const cache = read.directories;
   const readOnce = (parent: string): DirectorySettings => {
     const path = `${dir.path}/${parent}`;
     if (!cache.has(path)) cache.set(path, listDirectorySettings(dir, parent));
     return cache.get(path)!;
   };
   for (const [source, settings] of listAncestors(file).flatMap(readOnce)) {
+    read.record(settings);
     const keys = settings.find(isPrivateSetting)?.keys;
     if (keys !== undefined)
       return { cause: `The key "${keys.join(".")}" in ${source}`, fix: "remove that key", line: 1 };
@@ -90,7 +104,7 @@ function orUndecodable<Value>(read: () => Value): Value | UndecodableFileError {
 export function findPrivacy(
   dir: EditionDir,
   file: string,
-  cache: SettingsCache = new Map(),
+  read = new SettingsRead(),
 ): "draft" | Privacy | UndecodableFileError | undefined {
   const incident = findOwningIncident(dir, file);
   if (incident !== undefined) return { cause: `files= in ${incident}`, fix: "move it out of that directory", line: 1 };
@@ -98,6 +112,7 @@ export function findPrivacy(
   const settings = isMarkdownFile(file) ? orUndecodable(() => readPageSettings(dir, file)) : [];
   if (settings instanceof UndecodableFileError) return settings;
   if (settings.some(isDraftSetting)) return "draft";
+  read.record(settings);
   const keys = settings.find(isPrivateSetting)?.keys;
   if (keys !== undefined) {
     const index = dir
@@ -110,7 +125,7 @@ export function findPrivacy(
   const exclusion = findExclusion(dir, file, isMarkdownFile(file) && !setsPublished);
   if (exclusion !== undefined)
     return { cause: `${exclusion.key} in ${exclusion.config}`, fix: "change that setting", line: 1 };
-  return isMarkdownFile(file) ? orUndecodable(() => findInheritedPrivacy(dir, file, cache)) : undefined;
+  return isMarkdownFile(file) ? orUndecodable(() => findInheritedPrivacy(dir, file, read)) : undefined;
 }
 
 export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
@@ -126,12 +141,17 @@ export class UnpublishedFiles {
   readonly drafts = new Set<string>();
   /** The Markdown that's published instead of an undecodable replacement, by path. */
   readonly #standIns = new Map<string, string>();
-  readonly #directorySettings: SettingsCache = new Map();
+  readonly #settings = new SettingsRead();
   readonly #warnings: ContentError[];
 
   /** @param warnings The edition's list, which this adds to. */
   constructor(warnings: ContentError[]) {
     this.#warnings = warnings;
+  }
+
+  /** The time at which a date in a file's settings may change what's left out, or `Infinity`. */
+  get validUntil(): number {
+    return this.#settings.nextChange;
   }
 
   /** Returns the notice to publish instead of a file's text, if `leaveOut` kept the file but it can't be read. */
@@ -147,7 +167,7 @@ export class UnpublishedFiles {
    * @throws ContentError if it's private and replaces something, because readers would get advice that the team rejected
    */
   leaveOut(dir: EditionDir, file: string, replaces?: "answer" | "chapter"): boolean {
-    const privacy = findPrivacy(dir, file, this.#directorySettings);
+    const privacy = findPrivacy(dir, file, this.#settings);
     if (privacy === undefined) return false;
     const path = dir.resolvePath(file);
     if (privacy instanceof UndecodableFileError) {

@@ -76,6 +76,21 @@ it("serves an edit without a build, and builds after anything else", { timeout: 
   expect(readdirSync(join(dir, "served-data", "serve")).filter((name) => name.includes("building"))).toHaveLength(1);
 });
 
+it("stops serving a page at its expiry date, without any edit", { timeout: 3 * buildMs }, async () => {
+  createEdition("expiring");
+  const startedAt = Date.now();
+  const server = await start("serve", "expiring");
+  await server.waitFor("Fieldbook is open");
+  // This leaves time for another build, however slow the machine is.
+  const expiry = new Date(Date.now() + 2 * (Date.now() - startedAt)).toISOString();
+  writeTempFile("expiring/pages/offer.md", `---\nexpiryDate: ${expiry}\n---\n# Offer\n\nFly to samarkand.\n`);
+  await server.waitFor("Published");
+  expect(await server.read("/pages/offer/")).toContain("samarkand");
+  await server.waitFor("Published");
+  expect((await server.read("/pages/offer/")) + (await server.readSearch())).not.toContain("samarkand");
+  expect(await server.read("/pages/drain/")).toContain("zanzibar");
+});
+
 it("previews an edit, both on pages that were built before it and after it", { timeout: buildMs }, async () => {
   const write = createEdition("previewed");
   const server = await start("open", "previewed");

@@ -26,6 +26,8 @@ interface FakeEdition {
   /** Without it, the inputs are unknown, so every start builds. */
   inputsHash?: string;
   warnings?: string;
+  /** The time of a page's expiry date. */
+  validUntil?: number;
   duringBuild?: () => void;
   /** Whether the watcher has seen a change that the publisher has yet to wait for. */
   hasChanged?: boolean;
@@ -52,6 +54,7 @@ async function serveOnce(fake: FakeEdition = {}) {
       if (result instanceof Error) throw result;
       for (const name of ["_astro", "search-index.json", "index.html", "page.html"])
         writeFileSync(join(output, name), result);
+      if (fake.validUntil !== undefined) writeFileSync(join(output, ".valid-until"), String(fake.validUntil));
       fake.duringBuild?.();
       return fake.warnings ?? "";
     };
@@ -94,7 +97,7 @@ async function serveOnce(fake: FakeEdition = {}) {
     await publisher.run().catch(() => events.push("exit"));
     return events.join(", ");
   };
-  expect(await serve(["v1"])).toBe("build, serve v1, ok");
+  expect(await serve(["v1"])).toMatch(/^build, serve v1, ok(?:, wait \d s)?$/);
   return { environment, site, serve, printed, errors, stamp: join(site, ".built-for") };
 }
 
@@ -116,6 +119,18 @@ it("skips the build if its inputs are the same, repeats its warnings, and still 
   expect(printed.at(-1)).toBe("v1: Fieldbook is open at URL");
   expect(errors).toEqual([warnings, warnings]);
   expect(await serve(["v2"])).toBe("serve v1, ok, build, v1 to v2, ok");
+});
+
+it("waits for a page's expiry date, and builds after a restart once it has passed", async () => {
+  const now = vi.spyOn(Date, "now").mockReturnValue(1_000_000);
+  onTestFinished(() => now.mockRestore());
+  const fake: FakeEdition = { inputsHash: "a", validUntil: 1_005_000 };
+  const expiring = await serveOnce(fake);
+  now.mockReturnValue(1_002_000);
+  expect(await expiring.serve([])).toBe("serve v1, ok, wait 3 s");
+  now.mockReturnValue(1_005_000);
+  delete fake.validUntil;
+  expect(await expiring.serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
 });
 
 it("takes no edits to a build that the edition changed during, because it may have a deleted page", async () => {

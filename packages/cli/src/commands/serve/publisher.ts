@@ -1,4 +1,5 @@
 import type { ReloadableServer } from "@fieldbook/server/run";
+import { getMsUntilExpiry } from "@fieldbook/site/builder";
 import { setTimeout as wait } from "node:timers/promises";
 import type { Environment } from "../../command-line.ts";
 import { createStaging, recoverFromCrash, removeStaging, swapCopies, swapIntoPlace } from "../../replace-dir.ts";
@@ -91,6 +92,7 @@ export class Publisher {
 
   /** Returns the last build, if another would give the same site. */
   #findCurrentBuild(): { readonly warnings: string; readonly inputs: BuildInputs } | undefined {
+    if (getMsUntilExpiry(this.#siteDir) <= 0) return undefined;
     const inputs = this.#options.readInputs();
     const build = inputs && findBuild(this.#siteDir, inputs.hash);
     return build && inputs && { ...build, inputs };
@@ -114,8 +116,9 @@ export class Publisher {
       await this.#report(server);
       const needsInstall = this.#failure instanceof MissingInstallError;
       failures = this.#failure === undefined || needsInstall ? 0 : failures + 1;
-      const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
-      const nextBuild = watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs);
+      const backoffMs = Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
+      const timeoutMs = failures === 0 ? getMsUntilExpiry(this.#siteDir) : backoffMs;
+      const nextBuild = watcher.waitForChange(signal, needsInstall ? installPollMs : timeoutMs);
       await this.#retryReload(server, nextBuild);
       if (!(await nextBuild)) return;
       if (!(await this.#publishEdits())) await this.#build(server, true);

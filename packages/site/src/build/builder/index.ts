@@ -8,5 +8,6 @@ export { findEdits } from "./find-edits.ts";
 export { linkUpdate } from "./link-site.ts";
 export type { SiteUpdate } from "./protocol.ts";
 export { hashHandbook } from "./handbook-hash.ts";
+export { getMsUntilExpiry } from "./site-expiry.ts";
 export { startPreview } from "./start-preview.ts";
 export { watchSources } from "./watch-sources.ts";

@@ -43,6 +43,7 @@ export class SiteEditor {
    * @returns `undefined`, having changed nothing, if the edits need a full build.
    */
   async apply(dir: string, edits: readonly Edit[]): Promise<SiteUpdate | undefined> {
+    if (Date.now() >= this.#book.edition!.outline.validUntil) return undefined;
     const patch = new SitePatch(dir);
     const warnings: string[] = [];
     let book = this.#book;

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import type { Navigation } from "../../features/navigation/navigation-data.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { saveExpiry } from "./site-expiry.ts";
 
 /** The server and `fieldbook publish` skip dotfiles. */
 const outlineFile = ".outline";
@@ -53,6 +54,7 @@ export function saveOutline(dir: string, { book, navigation }: SiteOutline): voi
     },
   };
   writeFileSync(join(dir, outlineFile), serialize({ book: outlined, navigation } satisfies SiteOutline));
+  saveExpiry(dir, outline.validUntil);
 }
 
 /** The book only gets the claims that the edition hasn't changed. The file must come from this release. */
