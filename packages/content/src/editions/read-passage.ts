@@ -4,6 +4,7 @@ import { visit } from "unist-util-visit";
 import { ContentError, findContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { checkBlock, salvageDirective, showAsTyped } from "../pages/broken-directives.ts";
+import { noteIfCut } from "../pages/cut-notice.ts";
 import { removeHiddenMarkup, reportHiddenText } from "../pages/hidden-text.ts";
 import type { HiddenTextReport } from "../pages/hidden-text.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
@@ -53,6 +54,7 @@ export function readPassage(source: string, context: PassageContext): readonly R
       end: { ...end, line: lines[end.line - 1]! + location.line - 1 },
     };
   });
+  tree.children.push(...noteIfCut(spans, location.line));
   resolveQuestions(tree, location.path, vocabulary, (node, problem) => {
     context.report(problem);
     return showAsTyped(node, text);

@@ -19,6 +19,7 @@ import { IncidentFinder } from "../runbook-tests/find-incident.ts";
 import { readRunbookTest } from "../runbook-tests/runbook-test.ts";
 import type { RunbookTest } from "../runbook-tests/runbook-test.ts";
 import { labelIfUntested } from "../runbook-tests/untested-label.ts";
+import { noteIfCut } from "./cut-notice.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix } from "./embedded-html.ts";
@@ -180,6 +181,7 @@ export class PageReader {
       return [node.type === "image" ? this.#readImage(node, context, parent.type === "link") : node];
     });
     source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
+    tree.children.push(...noteIfCut(visible.spans));
     this.hasDiagrams ||= hasDiagrams;
     markFullSizeImages(tree);
     const test = isSkipped ? undefined : readRunbookTest(this.#getIncidentFinder(dir), file, original);

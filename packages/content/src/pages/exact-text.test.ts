@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { formatWarning } from "../content-error.ts";
-import { assemble, catchErrorMessage, useEdition, writeEdition } from "../editions/edition.fixture.ts";
+import { assemble, catchErrorMessage, paths, useEdition, writeEdition } from "../editions/edition.fixture.ts";
+import { publishSources } from "../edits/published-sources.ts";
 import { parseIncidentFile } from "../extract/incident-file.ts";
 import { readRunbookPage } from "../extract/runbook-page.ts";
 import { renderOrdinaryPage } from "../render/render-chapter-tabs.ts";
@@ -88,11 +89,21 @@ it.each([
   "<div hidden>",
   "<Section hidden until launch>",
   "<Template for staff>\n\n`a </Template> b`",
-])("stops at an unclosed %j, which may be a real element, and names the fix", (tag) => {
-  const message = catchErrorMessage(() => publish(`Before.\n\n${tag}\n\nSECRET`));
-  expect(message).toMatch(/a\.md:3: .*never closed.*backslash.*add <\//s);
-  expect(message).not.toContain("SECRET");
+])("tells readers and the author that an unclosed %j, which may be a real element, hides the rest", (tag) => {
+  const { html, warnings } = publish(`Before.\n\n${tag}\n\nSECRET`);
+  expect(warnings).toMatch(/a\.md:3: .*never closed.*backslash.*add <\//s);
+  expect(html).toMatch(/Before.*The rest of this text is missing/s);
+  expect(html + warnings).not.toContain("SECRET");
 });
+
+it.each(["<!-- SECRET", "Before. <div hidden>SECRET"])(
+  "ends %j with a notice that reveals none of its line",
+  (text) => {
+    expect(publish(text).html).toContain("The rest of this text is missing");
+    const book = assemble();
+    expect(JSON.stringify([book.pages, publishSources(book, paths.book, book.pages)])).not.toContain("SECRET");
+  },
+);
 
 it.each(["<Dialog>", "<script>", "<Summary of hidden costs>"])("shows %j once it has that backslash", (tag) => {
   const { html, warnings } = publish(`\\${tag}\n\nAfter.`);

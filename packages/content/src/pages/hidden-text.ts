@@ -14,8 +14,8 @@ export interface HiddenSpan extends Span {
   readonly line: number;
   /** Set if the author may not have meant to hide it. It never quotes the hidden text. */
   readonly warning?: { readonly problem: string; readonly hint: string } | undefined;
-  /** Whether it's an element with no closing tag. Only its author knows how much of the text after it is private. */
-  readonly isUnclosedElement: boolean;
+  /** Whether it's never closed, and so runs to the end of the text. */
+  readonly isUnclosed: boolean;
   /** Whether it's a kind of comment that GitHub hides too. */
   readonly isStandard: boolean;
 }
@@ -103,7 +103,7 @@ function findHiddenSpans(source: string, allowsHtml: boolean): readonly HiddenSp
       end: span.end,
       line: 1 + countLineBreaks(text.slice(0, mark.start)),
       warning: findWarning(text, mark, end),
-      isUnclosedElement: end === "unclosed" && mark.tag !== undefined,
+      isUnclosed: end === "unclosed",
       isStandard: [htmlComment, definitionComment, mermaidComment].some((syntax) => syntax === mark.syntax),
     });
     if (end === "unclosed") break;
@@ -148,7 +148,6 @@ export const removeHiddenMarkup = (source: string): VisibleText =>
  * ordinary text, such as `{# a #}`.
  *
  * @param location The text's first line.
- * @throws ContentError if an element is never closed
  */
 export function reportHiddenText(
   spans: readonly HiddenSpan[],
@@ -158,10 +157,7 @@ export function reportHiddenText(
   const locate = ({ line }: HiddenSpan): number => firstLine + line - 1;
   for (const span of spans) {
     const { warning } = span;
-    if (warning === undefined) continue;
-    const error = new ContentError({ path, line: locate(span) }, warning.problem, warning.hint);
-    if (span.isUnclosedElement) throw error;
-    warnings.push(error);
+    if (warning) warnings.push(new ContentError({ path, line: locate(span) }, warning.problem, warning.hint));
   }
   const lines = new Set(spans.filter(({ isStandard, warning }) => !isStandard && !warning).map(locate));
   if (lines.size === 0) return;

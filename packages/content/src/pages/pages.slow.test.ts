@@ -147,8 +147,7 @@ it("lets nothing run, in any combination of tags and Markdown", () => {
   const pick = (): string => pieces[(seed = (seed * 48_271) % 2_147_483_647) % pieces.length]!;
   const files = Array.from({ length: 60 }, (_, index) => [
     `pages/${index}.md`,
-    // An unclosed <style> would stop the build.
-    `${Array.from({ length: 8 }, pick).join("")}\n\n${"</style>".repeat(8)}`,
+    Array.from({ length: 8 }, pick).join(""),
   ]);
   writeEdition("", Object.fromEntries(files) as Record<string, string>);
   const tags = assemble().pages.flatMap((page) => renderOrdinaryPage(page, options).html.match(/<[^>]+>/g) ?? []);
