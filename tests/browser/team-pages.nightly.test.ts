@@ -144,6 +144,25 @@ describe.skipIf(whyNoChromium !== undefined)("a company's pages on a team server
     expect(await countNews()).toBe(unread - 1);
   });
 
+  it("keep a reply that never reached the server, until it does", async () => {
+    const reply = owner.locator('textarea[name="body"]');
+    await owner.goto("/threads/news/");
+    await owner.getByRole("link", { name: "Should pg_ctl" }).click();
+    await reply.waitFor();
+    await owner.waitForLoadState("networkidle");
+    const url = new URL(owner.url()).pathname;
+    await reply.fill("Only on the primary.");
+    await owner.route("**/posts", (route) => route.abort(), { times: 1 });
+    await Promise.all([owner.waitForEvent("framenavigated"), click(owner, "Post")]);
+    await owner.goto(url);
+    await expect.poll(() => reply.inputValue()).toBe("Only on the primary.");
+    await click(owner, "Post");
+    await owner.locator("p", { hasText: "Only on the primary." }).waitFor();
+    await owner.waitForLoadState("networkidle");
+    await owner.goto(url, { waitUntil: "networkidle" });
+    expect(await reply.inputValue()).toBe("");
+  });
+
   it("list the thread that a contributor's review starts", async () => {
     await sign(author, "/pages/owned/", "page");
     expect(await author.locator(".threads-footer-list").innerText()).toContain("Review to follow up on");

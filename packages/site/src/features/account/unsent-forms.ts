@@ -52,7 +52,7 @@ function fillFields(draft: string | null): void {
 }
 
 export function restoreForms(): void {
-  deleteSignedDraft();
+  deleteSubmittedDraft();
   for (const form of document.querySelectorAll<HTMLFormElement>("form[data-keep-draft]")) keepUntilSigned(form);
   fillFields(loadDraft(getDraftName()));
   saveDraft(getDraftName(), "");
@@ -62,11 +62,22 @@ export function restoreForms(): void {
 /** Holds the name of the draft that this tab has just submitted. */
 const submittedKey = "fieldbook-tab-submitted";
 
-/** A review can be rejected, or its session can expire, so its draft stays until the response says that it's signed. */
-function deleteSignedDraft(): void {
+/**
+ * A draft stays until the server has it, because the request can fail. A review can also be rejected, or its session can
+ * expire, so its draft stays until the response says that it's signed.
+ */
+function deleteSubmittedDraft(): void {
   const name = sessionStorage.getItem(submittedKey);
   sessionStorage.removeItem(submittedKey);
-  if (name !== null && document.querySelector("[data-signed]") !== null) saveDraft(name, "");
+  if (name === null) return;
+  const isStored = name.endsWith(":review") ? document.querySelector("[data-signed]") !== null : isFormResponse();
+  if (isStored) saveDraft(name, "");
+}
+
+/** The server redirects once it has stored a post. Otherwise, it returns the form with the post's text. */
+function isFormResponse(): boolean {
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  return (navigation?.redirectCount ?? 0) > 0 || "posted" in document.documentElement.dataset;
 }
 
 function keepUntilSigned(form: HTMLFormElement): void {
@@ -92,5 +103,5 @@ function keepUntilSent(field: Field): void {
   const name = `fieldbook-draft:${location.pathname}${location.search}:${getId(field)}`;
   field.value ||= loadDraft(name) ?? "";
   field.addEventListener("input", () => saveDraft(name, field.value));
-  field.form?.addEventListener("submit", () => saveDraft(name, ""));
+  field.form?.addEventListener("submit", () => sessionStorage.setItem(submittedKey, name));
 }
