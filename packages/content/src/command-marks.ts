@@ -16,25 +16,28 @@ export interface MarkedText {
 /** As in `2*3*4`. */
 const isArithmetic = ({ before, inner }: MarkedText): boolean => /\d$/.test(before) && /^\d/.test(inner);
 
-/** As in `cache_*_old tmp/*` or `a*b c*d`. A slash or a hyphen can also join emphasized words. */
+/** As in `/tmp/*cache*`, `user:*:a b:*`, or `a*b c*d`. A slash or a hyphen can also join emphasized words. */
 const followsName = ({ before, inner }: MarkedText): boolean =>
-  /(?:[a-z\d]_?|=|(?<!\.)\.)$/i.test(before) ||
+  /(?:[a-z\d][_:]?|[a-z\d~.]\/|=|(?<!\.)\.)$/i.test(before) ||
   (/[/-]$/.test(before) && (/^[./_-]/.test(inner) || /[/_-]$/.test(inner)));
 
-/** As in `*.log tmp*` or `*.*`. A single emphasized path, such as `*.gitignore*`, doesn't count. */
-const startsWithGlob = ({ inner }: MarkedText): boolean => /^[./]/.test(inner) && /\s|[./]$/.test(inner);
+/** As in `*.log tmp*`, `*_old tmp/*`, or `*.*`. A single emphasized path, such as `*.gitignore*`, doesn't count. */
+const startsWithGlob = ({ inner }: MarkedText): boolean => /^(?:[./]|_.*[^_]$)/s.test(inner) && /\s|[./]$/.test(inner);
+
+/** As in `*error*.log`, where an extension or the rest of a path comes next. */
+const precedesName = ({ after }: MarkedText): boolean => /^[./]\w/.test(after);
 
 /** As in `count(*), count(*)` or `"*" and "*"`. */
 const isEnclosed = ({ before, inner }: MarkedText): boolean =>
   /^(?:\(\)|\[\]|""|'')$/.test(before.slice(-1) + inner[0]!);
 
-/** As in `__init__.py` or `a/__pycache__`. */
-const isPythonName = ({ before, inner, after }: MarkedText): boolean =>
-  /^\w+$/.test(inner) && (/\w[./]$/.test(before) || /^(?:\.\w|\(|\/\w)/.test(after));
+/** As in `__init__.py`, `a/__pycache__`, or `/opt/_old_/bin`. */
+const isUnderscoredName = ({ before, inner, after }: MarkedText): boolean =>
+  /^\w+$/.test(inner) && (/[a-z\d][./]$/i.test(before) || /^(?:\.\w|\(|\/(?:[a-z\d\s]|$))/i.test(after));
 
 export function isPartOfCommand(text: MarkedText): boolean {
-  if (text.mark === "*") return followsName(text) || startsWithGlob(text) || isEnclosed(text);
+  if (text.mark === "*") return [followsName, precedesName, startsWithGlob, isEnclosed].some((rule) => rule(text));
   // Wikis use bold inside words and on whole paths, so this only counts a power or a recursive glob.
   if (text.mark === "**") return isArithmetic(text) || (text.before.endsWith("/") && text.inner.startsWith("/"));
-  return text.mark === "__" && isPythonName(text);
+  return text.mark.startsWith("_") && isUnderscoredName(text);
 }

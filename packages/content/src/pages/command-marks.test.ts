@@ -21,6 +21,14 @@ it.each([
   "2*3*4 and 2**8 or 2**9",
   "Edit __init__.py first",
   "rm -r app/__pycache__",
+  "rm -r __pycache__/ first",
+  "rm -rf /tmp/*cache*",
+  "rm -rf ~/*cache*",
+  "rm *_old tmp/*",
+  "grep x *error*.log",
+  "rm *tmp*/old",
+  "ls /opt/_old_/bin",
+  "DEL user:*:a session:*:b",
 ])("keeps every character of %s, in a paragraph and in a table", (command) => {
   expect(show(command)).toBe(command);
   expect(show(`| Command |\n| --- |\n| ${command} |`)).toContain(command);
@@ -31,7 +39,8 @@ it.each([
   ["A non-*blocking* call (*rarely*), and/**or** *a wait.*", "A non-blocking call (rarely), and/or a wait."],
   ["**/etc/nginx/** and **.env**", "/etc/nginx/ and .env"],
   ["Wait...*really* __*wait*__", "Wait...really wait"],
-  ["*read*/*write*", "read/write"],
+  ["*read*/*write* and _read_/_write_", "read/write and read/write"],
+  ["*_Do not_* wait", "Do not wait"],
   ["Edit */etc/hosts* and *.gitignore*.", "Edit /etc/hosts and .gitignore."],
   ["It's __bold__. So is **this**.py", "It's bold. So is this.py"],
 ])("still reads %s as emphasis", (markdown, text) => {

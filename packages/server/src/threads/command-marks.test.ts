@@ -10,6 +10,9 @@ it.each([
   "SELECT count(*), count(*)",
   "rm web-*-old db-*-old",
   "ls src/**/a src/**/b",
+  "rm -rf /tmp/*cache*",
+  "grep x *error*.log",
+  "ls /opt/_old_/bin",
 ])("shows %s as it was typed", (text) => expect(renderPost(text)).toBe(`<p>${text}</p>`));
 
 it.each([
