@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { describeEachStore } from "../data/each-store.fixture.ts";
+import { exportPerson } from "../personal-data/personal-rows.ts";
 import { readWholeAnchor } from "../threads/read-threads.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import { AnchorResolver } from "./anchor-resolver.ts";
@@ -74,8 +75,10 @@ describeEachStore(({ open }) => {
     const edited = buildPublishedText({ "pages/b": sentence });
     await new AnchorResolver(store, edited).publish(text);
     const threads = await readLocatedThreads(store, edited, "pages/b", ada);
-    expect(JSON.stringify(threads)).toContain(sentence);
-    expect(JSON.stringify(threads)).not.toContain("swordfish");
+    for (const response of [threads, await exportPerson(store, ada.id)]) {
+      expect(JSON.stringify(response)).toContain(sentence);
+      expect(JSON.stringify(response)).not.toContain("swordfish");
+    }
     expect(JSON.stringify(await readWholeAnchor(store.db, threads[0]!.thread.id))).toContain("swordfish");
   });
 

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
 import type { Store } from "../data/store.ts";
+import { parsePublicAnchor } from "../threads/read-threads.ts";
 import { findInvitations } from "./personal-invitations.ts";
 import { foldAddress } from "../accounts/email-address.ts";
 
@@ -62,13 +63,17 @@ export const personalTables: readonly PersonalTable[] = [
 
 type Rows = readonly Readonly<Record<string, unknown>>[];
 
+/** The text around a thread's quote belongs to the page, and an edit may have removed it. */
+const withPublicAnchor = (row: Rows[number]): Rows[number] =>
+  typeof row["anchor"] === "string" ? { ...row, anchor: JSON.stringify(parsePublicAnchor(row["anchor"])) } : row;
+
 /** Returns a user's data, grouped by table. */
 export async function exportPerson(store: Store, personId: string): Promise<Readonly<Record<string, Rows>>> {
   const tables: [string, Rows][] = [];
   for (const { table, column, omittedColumns = [] } of personalTables) {
     const rows = await asUntypedDatabase(store.db).selectFrom(table).selectAll().where(column, "=", personId).execute();
     const exported = rows.map((row) =>
-      Object.fromEntries(Object.entries(row).filter(([name]) => !omittedColumns.includes(name))),
+      Object.fromEntries(Object.entries(withPublicAnchor(row)).filter(([name]) => !omittedColumns.includes(name))),
     );
     if (exported.length > 0) tables.push([table, exported]);
   }

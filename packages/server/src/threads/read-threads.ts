@@ -72,6 +72,9 @@ type ThreadRow = Awaited<ReturnType<ReturnType<typeof selectThreads>["execute"]>
 /** The text around a quote stays on the server. No page shows it, so nobody would notice if it had a removed secret. */
 const blankContext = (key: string, value: unknown): unknown => (key === "prefix" || key === "suffix" ? "" : value);
 
+/** Parses a stored anchor for a response or an export. */
+export const parsePublicAnchor = (stored: string): unknown => JSON.parse(stored, blankContext);
+
 const toThread = (row: ThreadRow): Thread => ({
   id: row.id,
   kind: row.kind,
@@ -81,7 +84,7 @@ const toThread = (row: ThreadRow): Thread => ({
   chapter: row.chapter,
   lens: row.lens,
   title: row.title,
-  anchor: row.anchor === null ? null : (JSON.parse(row.anchor, blankContext) as unknown),
+  anchor: row.anchor === null ? null : parsePublicAnchor(row.anchor),
   run: row.run === null ? null : (JSON.parse(row.run) as unknown),
   author: toPerson(row),
   createdAt: row.created_at,
