@@ -1,4 +1,4 @@
-import { listSearchEntries } from "@fieldbook/content/browser";
+import { indexEntries, listSearchEntries } from "@fieldbook/content/browser";
 import fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { SearchManifest } from "../../features/search/index-files.ts";
@@ -185,6 +185,14 @@ it("moves an open tab to the new build, even if it has all the text that it need
   host.requests = [];
   expect(listExcerpts(await host.search("giraffe"))).toEqual(["Feed the giraffe."]);
   expect(host.requests).not.toContain("search-index.json");
+});
+
+it("gives an open tab a decision that the server has added to the same build", async () => {
+  const host = await leaveTabOpen();
+  const entries = listSearchEntries(new Map([["threads/t1", "# Adopt a giraffe\n\nWe feed the giraffe.\n"]]));
+  const manifest = JSON.parse(host.files["search-index.json"]!) as SearchManifest;
+  host.files["search-index.json"] = JSON.stringify({ ...manifest, decisions: indexEntries(entries) });
+  expect(JSON.stringify(await host.search("giraffe"))).toContain("threads/t1");
 });
 
 it("keeps searching in an open tab if the host hangs", async () => {

@@ -19,13 +19,13 @@ export interface SiteQuery {
 }
 
 interface OpenSite {
-  /** The paths of its parts, which identify the build. */
+  /** Its whole manifest, because a server adds accepted decisions to that without a new build. */
   readonly build: string;
   readonly search: SiteSearch;
   readonly texts: TextFiles;
 }
 
-const identifyBuild = ({ company, stock, others }: SearchManifest): string => [...company, stock, others].join(" ");
+const identifyBuild = (manifest: SearchManifest): string => JSON.stringify(manifest);
 
 async function openSite(manifest: SearchManifest, readJson: ReadJson): Promise<OpenSite> {
   const texts = new TextFiles(readJson);
