@@ -77,7 +77,9 @@ function deleteSubmittedDraft(): void {
 /** The server redirects once it has stored a post. Otherwise, it returns the form with the post's text. */
 function isFormResponse(): boolean {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  return (navigation?.redirectCount ?? 0) > 0 || "posted" in document.documentElement.dataset;
+  // Signing in after a session has expired ends in a redirect too.
+  const isRedirected = (navigation?.redirectCount ?? 0) > 0 && !document.referrer.includes("/sign-in/");
+  return isRedirected || "posted" in document.documentElement.dataset;
 }
 
 function keepUntilSigned(form: HTMLFormElement): void {
