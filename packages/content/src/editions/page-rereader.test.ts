@@ -82,6 +82,14 @@ it.each([
   expect(reread(publish(), text)).toBeUndefined();
 });
 
+it("needs a full build for a new or changed expiry date, so that the server knows when to build again", () => {
+  const expiring = (year: number): string => `---\nexpiryDate: ${year}-01-01\n---\n${ours}`;
+  expect(reread(publish(), expiring(2998))).toBeUndefined();
+  const book = publish({ "pages/ours.md": expiring(2998) });
+  expect(reread(book, expiring(2997))).toBeUndefined();
+  expect(reread(book, expiring(2998).replace("Drain", "Empty"))).toBeDefined();
+});
+
 it("needs a full build for any edit to an incident, to a table of contents, or to a paragraph that a link names", () => {
   const incident = `${ours}\n\`\`\`sh fault\nbreak-it\n\`\`\`\n`;
   expect(reread(publish({ "pages/ours.md": incident }), incident.replace("break-it", "other"))).toBeUndefined();
