@@ -1,6 +1,13 @@
 import { expect, it } from "vitest";
 import { formatWarning } from "../content-error.ts";
-import { assemble, catchErrorMessage, paths, useEdition, writeEdition } from "../editions/edition.fixture.ts";
+import {
+  assemble,
+  catchErrorMessage,
+  listBlockTexts,
+  paths,
+  useEdition,
+  writeEdition,
+} from "../editions/edition.fixture.ts";
 import { publishSources } from "../edits/published-sources.ts";
 import { parseIncidentFile } from "../extract/incident-file.ts";
 import { readRunbookPage } from "../extract/runbook-page.ts";
@@ -104,6 +111,13 @@ it.each(["<!-- SECRET", "Before. <div hidden>SECRET"])(
     expect(JSON.stringify([book.pages, publishSources(book, paths.book, book.pages)])).not.toContain("SECRET");
   },
 );
+
+it("ends a passage with that notice too, if it's cut short", () => {
+  writeEdition("blocks: [{ after: operate/series#multiply, why: Ours., text: Drain it. <!-- SECRET }]\n");
+  const text = listBlockTexts("operate/series").join("\n");
+  expect(text).toMatch(/Drain it\.\s+The rest of this text is missing/);
+  expect(text).not.toContain("SECRET");
+});
 
 it.each(["<Dialog>", "<script>", "<Summary of hidden costs>"])("shows %j once it has that backslash", (tag) => {
   const { html, warnings } = publish(`\\${tag}\n\nAfter.`);

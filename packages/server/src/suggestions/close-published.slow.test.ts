@@ -20,6 +20,17 @@ describeEachStore(
       expect(await Promise.all(threads.map(readState))).toEqual(["open", "resolved"]);
     });
 
+    it("resolves a suggested deletion, which only the text around its quote can confirm", async () => {
+      const store = await open();
+      const text = "# Gateway\n\nDrain it.\n\nWait 3 seconds.\n\nCheck it. Then flush the cache.\n\nTell the team.\n";
+      const { served, suggest, start } = await setUp(store, { text });
+      const threads = [await suggest(2, "Check it."), await suggest(3, "Tell nobody.")];
+      served.write(file, text.replace(" Then flush the cache.", ""));
+      await start();
+      const readState = async ({ threadId }: { threadId: string }) => (await readThread(store.db, threadId)).state;
+      expect(await Promise.all(threads.map(readState))).toEqual(["resolved", "open"]);
+    });
+
     it("leaves a thread open if someone reopened it, or its newest suggestion isn't published", async () => {
       const store = await open();
       const { served, suggest, start } = await setUp(store);
