@@ -24,8 +24,8 @@ const followsName = ({ before, inner }: MarkedText): boolean =>
 /** As in `*.log tmp*`, `*_old tmp/*`, or `*.*`. A single emphasized path, such as `*.gitignore*`, doesn't count. */
 const startsWithGlob = ({ inner }: MarkedText): boolean => /^(?:[./]|_.*[^_]$)/s.test(inner) && /\s|[./]$/.test(inner);
 
-/** As in `*error*.log`, where an extension or the rest of a path comes next. */
-const precedesName = ({ after }: MarkedText): boolean => /^[./]\w/.test(after);
+/** As in `*error*.log`, `*error*2026`, or `*cache*_old`, where an extension or the rest of a name comes next. */
+const precedesName = ({ after }: MarkedText): boolean => /^(?:[./]\w|_[a-z\d]|\d)/i.test(after);
 
 /** As in `count(*), count(*)` or `"*" and "*"`. */
 const isEnclosed = ({ before, inner }: MarkedText): boolean =>

@@ -27,6 +27,8 @@ it.each([
   "rm *_old tmp/*",
   "grep x *error*.log",
   "rm *tmp*/old",
+  "rm *error*2026.log",
+  "rm *cache*_old",
   "ls /opt/_old_/bin",
   "DEL user:*:a session:*:b",
 ])("keeps every character of %s, in a paragraph and in a table", (command) => {
