@@ -10,18 +10,34 @@ afterEach(() => {
 
 const [reply, bystander] = ["fieldbook-draft:/threads/a/:body", "fieldbook-draft:/threads/b/:body"];
 
+function submitReply(): void {
+  vi.stubGlobal("location", { pathname: "/threads/a/" });
+  vi.stubGlobal("document", { documentElement: { dataset: {} } });
+  vi.stubGlobal("localStorage", createMemoryStorage());
+  vi.stubGlobal("sessionStorage", createMemoryStorage({ "fieldbook-tab-submitted": reply }));
+  for (const name of [reply, bystander]) saveDraft(name, "Unsent");
+}
+
+/** Loads the tab's next page, and returns both drafts. */
+function loadPage(from: string, redirectCount: number, dataset = {}): readonly (string | null)[] {
+  const referrer = from && `https://example.org${from}`;
+  vi.stubGlobal("document", { referrer, documentElement: { dataset }, querySelectorAll: () => [] });
+  vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ redirectCount } as PerformanceNavigationTiming]);
+  restoreForms();
+  return [loadDraft(reply), loadDraft(bystander)];
+}
+
 it.each([
   ["the redirect to the new post", "/threads/a/", 1, null],
   ["a failed request", "", 0, "Unsent"],
   ["the redirect from signing in again", "/sign-in/?to=%2Fthreads%2Fa%2F", 1, "Unsent"],
 ])("decides whether to keep a submitted reply after %s", (_, from, redirectCount, kept) => {
-  const referrer = from && `https://example.org${from}`;
-  vi.stubGlobal("document", { referrer, documentElement: { dataset: {} }, querySelectorAll: () => [] });
-  vi.stubGlobal("location", { pathname: "/threads/a/" });
-  vi.stubGlobal("localStorage", createMemoryStorage());
-  vi.stubGlobal("sessionStorage", createMemoryStorage({ "fieldbook-tab-submitted": reply }));
-  vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ redirectCount } as PerformanceNavigationTiming]);
-  for (const name of [reply, bystander]) saveDraft(name, "Unsent");
-  restoreForms();
-  expect([loadDraft(reply), loadDraft(bystander)]).toEqual([kept, "Unsent"]);
+  submitReply();
+  expect(loadPage(from, redirectCount)).toEqual([kept, "Unsent"]);
+});
+
+it("keeps a reply through the server's error page, until it's sent again from there", () => {
+  submitReply();
+  expect(loadPage("/threads/a/", 0, { posted: "" })).toEqual(["Unsent", "Unsent"]);
+  expect(loadPage("/threads/a/posts", 1)).toEqual([null, "Unsent"]);
 });

@@ -68,18 +68,19 @@ const submittedKey = "fieldbook-tab-submitted";
  */
 function deleteSubmittedDraft(): void {
   const name = sessionStorage.getItem(submittedKey);
-  sessionStorage.removeItem(submittedKey);
   if (name === null) return;
-  const isStored = name.endsWith(":review") ? document.querySelector("[data-signed]") !== null : isFormResponse();
-  if (isStored) saveDraft(name, "");
+  const isReview = name.endsWith(":review");
+  // The server didn't store the post. Its author can send it again from this page, and that response decides.
+  if (!isReview && "posted" in document.documentElement.dataset) return;
+  sessionStorage.removeItem(submittedKey);
+  if (isReview ? document.querySelector("[data-signed]") !== null : isRedirectAfterPost()) saveDraft(name, "");
 }
 
-/** The server redirects once it has stored a post. Otherwise, it returns the form with the post's text. */
-function isFormResponse(): boolean {
+/** The server redirects once it has stored a post. */
+function isRedirectAfterPost(): boolean {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   // Signing in after a session has expired ends in a redirect too.
-  const isRedirected = (navigation?.redirectCount ?? 0) > 0 && !document.referrer.includes("/sign-in/");
-  return isRedirected || "posted" in document.documentElement.dataset;
+  return (navigation?.redirectCount ?? 0) > 0 && !document.referrer.includes("/sign-in/");
 }
 
 function keepUntilSigned(form: HTMLFormElement): void {
