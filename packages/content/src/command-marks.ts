@@ -24,8 +24,9 @@ const followsName = ({ before, inner }: MarkedText): boolean =>
 /** As in `*.log tmp*`, `*_old tmp/*`, or `*.*`. A single emphasized path, such as `*.gitignore*`, doesn't count. */
 const startsWithGlob = ({ inner }: MarkedText): boolean => /^(?:[./]|_.*[^_]$)/s.test(inner) && /\s|[./]$/.test(inner);
 
-/** As in `*error*.log`, `*error*2026`, or `*cache*_old`, where an extension or the rest of a name comes next. */
-const precedesName = ({ after }: MarkedText): boolean => /^(?:[./]\w|_[a-z\d]|\d)/i.test(after);
+/** As in `*error*.log` or `*cache*old`, where the rest of a name comes next. An initial, as in `*R*ead`, doesn't count. */
+const precedesName = ({ inner, after }: MarkedText): boolean =>
+  /^(?:[./]\w|_[a-z\d]|\d)/i.test(after) || (/^[a-z]/i.test(after) && !/^[A-Z]$/.test(inner));
 
 /** As in `count(*), count(*)` or `"*" and "*"`. */
 const isEnclosed = ({ before, inner }: MarkedText): boolean =>

@@ -27,6 +27,7 @@ it.each([
   "rm *_old tmp/*",
   "grep x *error*.log",
   "rm *tmp*/old",
+  "rm *cache*old",
   "rm *error*2026.log",
   "rm *cache*_old",
   "ls /opt/_old_/bin",
