@@ -19,9 +19,14 @@ function submitReply(): void {
 }
 
 /** Loads the tab's next page, and returns both drafts. */
-function loadPage(from: string, redirectCount: number, dataset = {}): readonly (string | null)[] {
+function loadPage(from: string, redirectCount: number, dataset = {}, form?: EventTarget): readonly (string | null)[] {
   const referrer = from && `https://example.org${from}`;
-  vi.stubGlobal("document", { referrer, documentElement: { dataset }, querySelectorAll: () => [] });
+  vi.stubGlobal("document", {
+    referrer,
+    documentElement: { dataset },
+    querySelector: () => form,
+    querySelectorAll: () => [],
+  });
   vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ redirectCount } as PerformanceNavigationTiming]);
   restoreForms();
   return [loadDraft(reply), loadDraft(bystander)];
@@ -38,6 +43,14 @@ it.each([
 
 it("keeps a reply through the server's error page, until it's sent again from there", () => {
   submitReply();
-  expect(loadPage("/threads/a/", 0, { posted: "" })).toEqual(["Unsent", "Unsent"]);
+  const form = new EventTarget();
+  expect(loadPage("/threads/a/", 0, { posted: "" }, form)).toEqual(["Unsent", "Unsent"]);
+  form.dispatchEvent(new Event("submit"));
   expect(loadPage("/threads/a/posts", 1)).toEqual([null, "Unsent"]);
+});
+
+it("keeps a reply if its author leaves the error page by a link that redirects", () => {
+  submitReply();
+  loadPage("/threads/a/", 0, { posted: "" }, new EventTarget());
+  expect(loadPage("/threads/a/posts", 1)).toEqual(["Unsent", "Unsent"]);
 });
