@@ -24,9 +24,12 @@ const followsName = ({ before, inner }: MarkedText): boolean =>
 /** As in `*.log tmp*`, `*_old tmp/*`, or `*.*`. A single emphasized path, such as `*.gitignore*`, doesn't count. */
 const startsWithGlob = ({ inner }: MarkedText): boolean => /^(?:[./]|_.*[^_]$)/s.test(inner) && /\s|[./]$/.test(inner);
 
-/** As in `*error*.log` or `*cache*old`, where the rest of a name comes next. An initial, as in `*R*ead`, doesn't count. */
+/**
+ * As in `*error*.log`, `*cache*-old`, or `*log*[0-9]`, where the rest of a name comes next. This also shows the asterisks
+ * of `*un*safe`, which does less harm than changing a command. An initial, as in `*R*ead`, is still emphasis.
+ */
 const precedesName = ({ inner, after }: MarkedText): boolean =>
-  /^(?:[./]\w|_[a-z\d]|\d)/i.test(after) || (/^[a-z]/i.test(after) && !/^[A-Z]$/.test(inner));
+  /^(?:[./]\w|\.\*|[-_]?[a-z\d]|\[\w)/i.test(after) && !/^[A-Z]$/.test(inner);
 
 /** As in `count(*), count(*)` or `"*" and "*"`. */
 const isEnclosed = ({ before, inner }: MarkedText): boolean =>

@@ -12,6 +12,9 @@ it.each([
   "ls src/**/a src/**/b",
   "rm -rf /tmp/*cache*",
   "grep x *error*.log",
+  "rm *cache*-old",
+  "rm *cache*.*",
+  "rm *log*[0-9]",
   "ls /opt/_old_/bin",
 ])("shows %s as it was typed", (text) => expect(renderPost(text)).toBe(`<p>${text}</p>`));
 
