@@ -13,14 +13,18 @@ import { addLearner, copyLearner, joinTeam, saveWork, toCopyId } from "./team.ts
 import type { Member } from "./team.ts";
 import { measurePassLink } from "./track-page.ts";
 
-/** Returns the server's mean CPU time for a request, after one that warms it up. */
+/**
+ * Returns the server's mean CPU time for a request, after the same number of requests to warm it up.
+ *
+ * @param count CPU time is counted in 10 ms ticks, so use as many requests as the server's rate limit allows.
+ */
 async function measureRequest(
   server: StartedServer,
   count: number,
   send: (index: number) => Promise<unknown>,
 ): Promise<Cost> {
   const pid = String(server.process.pid);
-  await send(count);
+  for (const index of listIndexes(count)) await send(count + index);
   const before = readCpuSeconds(pid);
   for (const index of listIndexes(count)) await send(index);
   const kilobytes = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1];
@@ -57,9 +61,9 @@ async function measureTracks(server: StartedServer, lead: Member, learner: Membe
   );
   return {
     "Browser, adding 5 passes to a 20-step track": await measurePassLink(link, learner.cookie),
-    "Syncing a pass, with 100 saved": await measureRequest(server, 30, savePass),
-    "The lead's table, 50 people (20 steps at both sizes)": await measureRequest(server, 20, readTable("team-0")),
-    "The lead's table, 50 people and 20 steps (100× the cells)": await measureRequest(server, 3, readTable("long")),
+    "Syncing a pass, with 100 saved": await measureRequest(server, 25, savePass),
+    "The lead's table, 50 people (20 steps at both sizes)": await measureRequest(server, 100, readTable("team-0")),
+    "The lead's table, 50 people and 20 steps (100× the cells)": await measureRequest(server, 100, readTable("long")),
   };
 }
 
