@@ -19,14 +19,14 @@ function submitReply(): void {
 }
 
 /** Loads the tab's next page, and returns both drafts. */
-function loadPage(from: string, redirectCount: number, dataset = {}, form?: EventTarget): readonly (string | null)[] {
+function loadPage(
+  from: string,
+  redirectCount: number,
+  dataset = {},
+  links: EventTarget[] = [],
+): readonly (string | null)[] {
   const referrer = from && `https://example.org${from}`;
-  vi.stubGlobal("document", {
-    referrer,
-    documentElement: { dataset },
-    querySelector: () => form,
-    querySelectorAll: () => [],
-  });
+  vi.stubGlobal("document", { referrer, documentElement: { dataset }, links, querySelectorAll: () => [] });
   vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ redirectCount } as PerformanceNavigationTiming]);
   restoreForms();
   return [loadDraft(reply), loadDraft(bystander)];
@@ -43,14 +43,14 @@ it.each([
 
 it("keeps a reply through the server's error page, until it's sent again from there", () => {
   submitReply();
-  const form = new EventTarget();
-  expect(loadPage("/threads/a/", 0, { posted: "" }, form)).toEqual(["Unsent", "Unsent"]);
-  form.dispatchEvent(new Event("submit"));
+  expect(loadPage("/threads/a/", 0, { posted: "" })).toEqual(["Unsent", "Unsent"]);
   expect(loadPage("/threads/a/posts", 1)).toEqual([null, "Unsent"]);
 });
 
 it("keeps a reply if its author leaves the error page by a link that redirects", () => {
   submitReply();
-  loadPage("/threads/a/", 0, { posted: "" }, new EventTarget());
+  const link = new EventTarget();
+  loadPage("/threads/a/", 0, { posted: "" }, [link]);
+  link.dispatchEvent(new Event("click"));
   expect(loadPage("/threads/a/posts", 1)).toEqual(["Unsent", "Unsent"]);
 });

@@ -69,16 +69,16 @@ const submittedKey = "fieldbook-tab-submitted";
 function deleteSubmittedDraft(): void {
   const name = sessionStorage.getItem(submittedKey);
   if (name === null) return;
+  const isReview = name.endsWith(":review");
+  // The server didn't store the post. Its author can send it again from this page, and that response decides.
+  if (!isReview && "posted" in document.documentElement.dataset) {
+    // A link can redirect too, which would look like that response.
+    for (const link of document.links) link.addEventListener("click", () => sessionStorage.removeItem(submittedKey));
+    return;
+  }
   sessionStorage.removeItem(submittedKey);
-  if (name.endsWith(":review") ? document.querySelector("[data-signed]") !== null : isRedirectAfterPost())
-    return saveDraft(name, "");
-  // The server's error page can return the post in a form, so that its author can send it again.
-  if ("posted" in document.documentElement.dataset)
-    markOnSubmit(document.querySelector('form:has(textarea[name="body"])'), name);
+  if (isReview ? document.querySelector("[data-signed]") !== null : isRedirectAfterPost()) saveDraft(name, "");
 }
-
-const markOnSubmit = (form: HTMLFormElement | null, name: string): void =>
-  form?.addEventListener("submit", () => sessionStorage.setItem(submittedKey, name));
 
 /** The server redirects once it has stored a post. */
 function isRedirectAfterPost(): boolean {
@@ -99,7 +99,7 @@ function keepUntilSigned(form: HTMLFormElement): void {
       .map((field) => [getId(field), isCheckable(field) || field.value]);
     saveDraft(name, values.length === 0 ? "" : JSON.stringify(Object.fromEntries(values)));
   });
-  markOnSubmit(form, name);
+  form.addEventListener("submit", () => sessionStorage.setItem(submittedKey, name));
 }
 
 /** An edit's form starts with the post's text, which may have changed by the time its author returns. */
@@ -110,5 +110,5 @@ function keepUntilSent(field: Field): void {
   const name = `fieldbook-draft:${location.pathname}${location.search}:${getId(field)}`;
   field.value ||= loadDraft(name) ?? "";
   field.addEventListener("input", () => saveDraft(name, field.value));
-  markOnSubmit(field.form, name);
+  field.form?.addEventListener("submit", () => sessionStorage.setItem(submittedKey, name));
 }
