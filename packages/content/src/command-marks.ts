@@ -26,10 +26,11 @@ const startsWithGlob = ({ inner }: MarkedText): boolean => /^(?:[./]|_.*[^_]$)/s
 
 /**
  * As in `*error*.log`, `*cache*-old`, or `*log*[0-9]`, where the rest of a name comes next. This also shows the asterisks
- * of `*un*safe`, which does less harm than changing a command. An initial, as in `*R*ead`, is still emphasis.
+ * of `*un*safe`, `*read*-only`, and `*note*[1]`, which does less harm than changing a command. An initial, as in
+ * `*R*ead`, is still emphasis.
  */
 const precedesName = ({ inner, after }: MarkedText): boolean =>
-  /^(?:[./]\w|\.\*|[-_]?[a-z\d]|\[\w)/i.test(after) && !/^[A-Z]$/.test(inner);
+  /^(?:[./]\w|\.\*|[-_]?[a-z\d]|\[\w)/i.test(after) && !(/^[A-Z]$/.test(inner) && /^[a-z]/.test(after));
 
 /** As in `count(*), count(*)` or `"*" and "*"`. */
 const isEnclosed = ({ before, inner }: MarkedText): boolean =>

@@ -28,6 +28,8 @@ it.each([
   "grep x *error*.log",
   "rm *tmp*/old",
   "rm *cache*old",
+  "rm *A*.log",
+  "rm *V*2",
   "rm *cache*-old",
   "rm *cache*.*",
   "rm *log*[0-9]",
