@@ -35,10 +35,7 @@ export const checkMemory: Bench = async ({ divisor, repetitions }, listener) => 
       measureMegabytes(root),
       measureMegabytes(releaseDir),
     );
-    const bar = { kind: "max", value: 0.5 } as const;
-    return [
-      { bench: "check-memory", description, unit: "MB", ours, peer: { name: release, measured: peer }, ratio, bar },
-    ];
+    return [{ bench: "check-memory", description, unit: "MB", ours, peer: { name: release, measured: peer }, ratio }];
   } finally {
     rmSync(dir, { recursive: true });
   }

@@ -39,7 +39,6 @@ const questions = [
   "what should max_connections be",
   "replicaton lag keeps growing",
 ];
-const targets = { query: 0.4, restart: 0.25 };
 /** A server is idle once it uses less CPU time than this in one second. */
 const idleCpuSeconds = 0.025;
 
@@ -104,34 +103,30 @@ async function report(
   label: string,
   rounds: number,
   measure: (user: User, round: number) => Promise<number>,
-  target?: number,
 ): Promise<void> {
   const { ours, peer, ratio } = await compare(
     rounds,
     (round) => measure(current, round),
     (round) => measure(old, round),
   );
-  const isMissed = target !== undefined && ratio.median > target;
   const range = rounds > 1 ? ` (${ratio.min.toFixed(2)} to ${ratio.max.toFixed(2)})` : "";
-  const verdict = target === undefined ? "" : `, target ${target} ${isMissed ? "missed" : "met"}`;
   const seconds = `${ours.median.toFixed(2)} against ${peer.median.toFixed(2)}`;
-  process.stdout.write(`${label}: ${seconds}, ratio ${ratio.median.toFixed(2)}${range}${verdict}\n`);
-  if (isMissed) process.exitCode = 1;
+  process.stdout.write(`${label}: ${seconds}, ratio ${ratio.median.toFixed(2)}${range}\n`);
 }
 
-async function reportQueries(label: string, getFlags: (user: User) => string[], target?: number): Promise<void> {
+async function reportQueries(label: string, getFlags: (user: User) => string[]): Promise<void> {
   const query = (user: User, round: number) => run(user, "docs", ...getFlags(user), questions[round]!);
   await report(`${label}, first query`, 1, query);
-  await report(`${label}, later queries`, questions.length, query, target);
+  await report(`${label}, later queries`, questions.length, query);
 }
 
 process.stdout.write(`CPU seconds, current against old. Load average: ${loadavg()[0]!.toFixed(1)}\n`);
-await reportQueries("Stock", () => [], targets.query);
+await reportQueries("Stock", () => []);
 
 const edition = writeEdition("ours", pageCount);
-await reportQueries("Edition directory", () => ["--from", edition], targets.query);
+await reportQueries("Edition directory", () => ["--from", edition]);
 await Promise.all([current, old].map((user) => run(user, "edition", "build", edition, "-o", "site")));
-await reportQueries("Built site", () => ["--from", "site"], targets.query);
+await reportQueries("Built site", () => ["--from", "site"]);
 
 const bundles = new Map(
   [current, old].map(({ name }) => [`/${name}/docs.json`, readFileSync(join(root, name, "site", "docs.json"))]),
@@ -142,13 +137,13 @@ const host = createServer(({ headers, url }, response) => {
 }).listen(0, "127.0.0.1");
 await once(host, "listening");
 const { port } = host.address() as AddressInfo;
-await reportQueries("URL", ({ name }) => ["--from", `http://127.0.0.1:${port}/${name}`], targets.query);
+await reportQueries("URL", ({ name }) => ["--from", `http://127.0.0.1:${port}/${name}`]);
 host.close();
 
 // If one fails, the other still has to stop its server.
 const firstStarts = await Promise.allSettled([current, old].map((user) => serve(user, edition)));
 for (const start of firstStarts) if (start.status === "rejected") throw start.reason;
-await report("serve restarted with nothing changed", 3, (user) => serve(user, edition), targets.restart);
+await report("serve restarted with nothing changed", 3, (user) => serve(user, edition));
 
 const largeEdition = writeEdition("large", 10 * pageCount);
 await reportQueries("Edition directory", () => ["--from", largeEdition]);

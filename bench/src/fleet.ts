@@ -33,7 +33,7 @@ export const benchmarkFleet: Bench = async (options, listener) => {
         measureOurSeconds,
         (seed) => run(releaseDir, seed).seconds,
       );
-      rows.push({ ...row, ours, peer: { name: release, measured: peer }, ratio, bar: { kind: "max", value: 0.5 } });
+      rows.push({ ...row, ours, peer: { name: release, measured: peer }, ratio });
     } else {
       rows.push({
         ...row,

@@ -11,8 +11,7 @@ tuneCompiler();
 const require = createRequire(join(checkout, "package.json"));
 const { simulateGraph } = require("@fieldbook/load") as typeof Load;
 const { readServiceGraph } = require("@fieldbook/load/declare") as typeof Declare;
-// 0.1.0 only knows an incident's `description` as `says`, which every later version accepts too.
-const graph = readServiceGraph(readFileSync(file, "utf8").replaceAll("description:", "says:"), file);
+const graph = readServiceGraph(readFileSync(file, "utf8"), file);
 
 simulateGraph(graph, 0);
 const start = performance.now();

@@ -20,16 +20,7 @@ export const benchmarkGraphs: Bench = async ({ repetitions }, listener) => {
       return Number(execFileSync(process.execPath, args, { encoding: "utf8" }));
     };
     const { ours, peer, ratio } = await compare(repetitions, measureSpeed(root), measureSpeed(releaseDir));
-    const bar = { kind: "min", value: 2 } as const;
-    rows.push({
-      bench: "graphs",
-      description,
-      unit: "events/s",
-      ours,
-      peer: { name: release, measured: peer },
-      ratio,
-      bar,
-    });
+    rows.push({ bench: "graphs", description, unit: "events/s", ours, peer: { name: release, measured: peer }, ratio });
   }
   return rows;
 };

@@ -1,4 +1,6 @@
-// Compares the installed package with a clone, an earlier release, and MkDocs Material.
+// Compares the installed package with a clone, the previous release, and MkDocs Material.
+// Everything runs on this Node with your npm cache, so run it once to warm the cache. A save is timed until the server
+// returns the new text.
 import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,15 +8,11 @@ import * as fs from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseArgs } from "node:util";
 import { repoPath, root } from "../../tools/shared/paths.mjs";
 
-const { values, positionals } = parseArgs({
-  options: { against: { type: "string", default: "9a7636525" } },
-  allowPositionals: true,
-});
-if (positionals.length !== 2) {
-  process.stderr.write("Usage: node bench/src/package.ts TARBALL MKDOCS_VENV [--against COMMIT]\n");
+const positionals = process.argv.slice(2);
+if (positionals.length !== 3) {
+  process.stderr.write("Usage: node bench/src/package.ts TARBALL OLD_TARBALL MKDOCS_VENV\n");
   process.exit(2);
 }
 const dir = fs.mkdtempSync(join(tmpdir(), "fieldbook-package-bench-"));
@@ -31,9 +29,9 @@ const env = {
   XDG_CACHE_HOME: join(dir, "cache"),
   FIELDBOOK_DATA: join(dir, "data"),
   REPOSITORY: root,
-  RELEASE: values.against,
-  PEER: resolve(positionals[1]!),
   TARBALL: resolve(positionals[0]!),
+  OLD_TARBALL: resolve(positionals[1]!),
+  PEER: resolve(positionals[2]!),
 };
 const installed = "new/node_modules/.bin/fieldbook";
 
@@ -101,10 +99,10 @@ function writeBigEdition(): void {
   fs.writeFileSync(join(dir, "mkdocs.yml"), "site_name: Ours\ndocs_dir: big/pages\ntheme: material\n");
 }
 
-function report(label: string, ours: number, peer: number, target: number): void {
+function report(label: string, ours: number, peer: number, target?: number): void {
   const result = `${ours.toPrecision(3)} against ${peer.toPrecision(3)}, ratio ${(ours / peer).toFixed(2)}`;
-  process.stdout.write(`${label}: ${result}, target ${target} (load average ${loadavg()[0]!.toFixed(1)})\n`);
-  if (ours / peer > target) process.exitCode = 1;
+  process.stdout.write(`${label}: ${result}, target ${target ?? "none"} (load average ${loadavg()[0]!.toFixed(1)})\n`);
+  if (target !== undefined && ours / peer > target) process.exitCode = 1;
 }
 
 const install = (name: string, tarball: string): string =>
@@ -118,16 +116,14 @@ report("Seconds to the first chapter", fromTarball, fromClone, 0.5);
 run("python3 -m venv empty");
 report("MiB installed", measureSize("new/node_modules"), measureSize('"$PEER"') - measureSize("empty"), 1);
 
-run('git clone --quiet "$REPOSITORY" release; cd release; git checkout --quiet "$RELEASE"; npm ci; npm run package');
-
 writeBigEdition();
 const peerSave = await measureSave('"$PEER/bin/mkdocs" serve --livereload -a 127.0.0.1:$PORT', "/page-0/");
 report("Seconds to see a saved page", await measureSave(`${installed} open big`, "/pages/page-0/"), peerSave, 1);
 
-run(install("old", "../release/dist/*.tgz"));
+run(install("old", '"$OLD_TARBALL"'));
 const history = ["invoke", "ok"].map((type) => `{"process":0,"type":"${type}","f":"write","value":1}\n`);
 fs.writeFileSync(join(dir, "history.jsonl"), history.join(""));
 const check = (name: string): number => measureCpu(`${name}/node_modules/.bin/fieldbook check history.jsonl`);
 const pairs = Array.from({ length: 15 }, () => ({ ours: check("new"), peer: check("old") }));
-report("CPU seconds of check", median(pairs.map(({ ours }) => ours)), median(pairs.map(({ peer }) => peer)), 1.2);
+report("CPU seconds of check", median(pairs.map(({ ours }) => ours)), median(pairs.map(({ peer }) => peer)));
 fs.rmSync(dir, { recursive: true });

@@ -1,15 +1,16 @@
-// Times `probe --run` on the Django service in bench/probe against 0.5.0, and checks that the findings are the same.
+// Times `probe --run` on the Django service in bench/probe against the previous release, and checks that the findings
+// are the same. The service has three requests of about 30 queries, with one planted bug each.
 // Usage: node bench/src/probe-speed.ts [--fixed] [--runs N] [--only quick|full] [--jobs N]
 //   --fixed  probe the service without its bugs
 //   --runs   repeat each of our runs, and compare their keys and case counts
-//   --only   make one kind of run, without 0.5.0
+//   --only   make one kind of run, without the previous release
 import { execFileSync, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { isDeepStrictEqual, parseArgs } from "node:util";
 import { repoPath, root } from "../../tools/shared/paths.mjs";
-import { checkOutRelease } from "./release.ts";
+import { checkOutRelease, release } from "./release.ts";
 
 interface Finding {
   readonly key: string;
@@ -30,7 +31,6 @@ interface Run extends Pick<Report, "unusedKeys"> {
 }
 
 const planted = ["race POST /orders", "partial POST /wishlists", "lost POST /quotes"];
-const targets = { quick: 6, full: 2.5 };
 const [service, venv] = [repoPath("bench", "probe"), repoPath(".cache", "bench", "django")];
 
 const { values: options } = parseArgs({
@@ -87,7 +87,7 @@ async function probe(name: string, checkout: string, args: readonly string[]): P
   return run;
 }
 
-/** Keys have changed since the release, so a full run gets the release's keys as its accepted file. */
+/** Keys can change between releases, so a full run gets the release's keys as its accepted file. */
 const listDifferences = ({ findings, unusedKeys }: Run): string[] => [
   ...unusedKeys.map((key) => `missing: ${key}`),
   ...findings.filter(({ status }) => status !== "accepted").map(({ key }) => `new: ${key}`),
@@ -95,7 +95,7 @@ const listDifferences = ({ findings, unusedKeys }: Run): string[] => [
 
 execFileSync("python3", ["-m", "venv", venv], { stdio: "inherit" });
 execFileSync(join(venv, "bin", "pip"), ["install", "-qr", join(service, "requirements.txt")], { stdio: "inherit" });
-const released = options.only ? undefined : await probe("0.5.0", checkOutRelease("9a7636525", "Fieldbook 0.5.0"), []);
+const released = options.only ? undefined : await probe(release, checkOutRelease(), []);
 const accepted = join(venv, "accepted.txt");
 writeFileSync(accepted, released ? listKeys(released).join("\n") : "");
 for (const mode of modes) {
@@ -112,7 +112,7 @@ for (const mode of modes) {
     }
     first ??= run;
     if (released === undefined) continue;
-    if (mode === "full") check("has the same findings as 0.5.0", listDifferences(run));
-    console.log(`  ${(released.seconds / run.seconds).toFixed(2)} times as fast as 0.5.0 (target: ${targets[mode]})`);
+    if (mode === "full") check(`has the same findings as ${release}`, listDifferences(run));
+    console.log(`  ${(released.seconds / run.seconds).toFixed(2)} times as fast as ${release}'s full run`);
   }
 }

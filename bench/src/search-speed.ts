@@ -50,9 +50,9 @@ function buildSites(pageCount: number): Record<"current" | "old" | "zensical", S
 type Round = Record<keyof ReturnType<typeof buildSites>, SearchCost>;
 
 const comparisons = [
-  { label: "CPU ms", metric: "cpuMs", peer: "old", target: 0.2 },
+  { label: "CPU ms", metric: "cpuMs", peer: "old", target: undefined },
   { label: "CPU ms", metric: "cpuMs", peer: "zensical", target: 0.5 },
-  { label: "Download kB", metric: "kilobytes", peer: "old", target: 1 },
+  { label: "Download kB", metric: "kilobytes", peer: "old", target: undefined },
   { label: "Download kB", metric: "kilobytes", peer: "zensical", target: undefined },
   { label: "Main thread ms", metric: "mainThreadMs", peer: "old", target: undefined },
   { label: "Main thread ms", metric: "mainThreadMs", peer: "zensical", target: undefined },

@@ -1,4 +1,11 @@
-// Measures how long a contributor waits, in fresh clones of HEAD and of an earlier commit.
+// Measures how long a contributor waits, in fresh clones of HEAD and of an earlier commit (by default, the previous
+// release). Both clones use your npm cache, so run `npm ci` first.
+// Usage: node bench/src/waits.ts [--against COMMIT] [start] [build] [edit] [test] [ci]
+//   start  from `git clone` until `npm start` serves a chapter with its styles and scripts
+//   build  `npm run build -w packages/site`, without the install
+//   edit   from saving a chapter until a browser shows the new text, under `npm run dev`
+//   test   `npm test`, including the install
+//   ci     `.ci/run`, including the install. Source `.ci/install-programs` first, so that neither commit pays for it.
 import { requireGit } from "@fieldbook/processes/git";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,9 +16,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { launchChromium } from "@fieldbook/publish/chromium";
 import { root } from "../../tools/shared/paths.mjs";
+import { releaseCommit } from "./release.ts";
 
 const { values, positionals: names } = parseArgs({
-  options: { against: { type: "string", default: "76efb3305" } },
+  options: { against: { type: "string", default: releaseCommit } },
   allowPositionals: true,
 });
 const baseline = values.against;
@@ -111,15 +119,14 @@ async function timeCommand(cwd: string, command: string): Promise<number> {
 }
 
 const waits = [
-  { name: "start", measure: measureStart, target: 1 },
-  { name: "build", measure: measureBuild, target: undefined },
-  { name: "edit", measure: measureEdit, target: undefined },
-  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 0.45 },
-  // 25 minutes, on a machine where 0.7.0 takes 56.
-  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: 25 / 56 },
+  { name: "start", measure: measureStart },
+  { name: "build", measure: measureBuild },
+  { name: "edit", measure: measureEdit },
+  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test") },
+  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), maxSeconds: 25 * 60 },
 ];
 
-/** Two CI runs take over an hour, so `ci` is only measured when it's named. */
+/** Two CI runs take most of an hour, so `ci` is only measured when it's named. */
 const chosen = waits.filter(({ name }) => (names.length === 0 ? name !== "ci" : names.includes(name)));
 
 if (names.some((name) => !waits.some((wait) => wait.name === name))) {
@@ -129,15 +136,17 @@ if (names.some((name) => !waits.some((wait) => wait.name === name))) {
 const head = String(requireGit(root, ["rev-parse", "--short", "HEAD"])).trim();
 process.stdout.write(`Clones, logs, and results.txt are in ${dir}. Delete it when you're done.\n`);
 let exitCode = 0;
-for (const { name, measure, target } of chosen) {
+for (const { name, measure, maxSeconds } of chosen) {
   let line = `${name}:`;
   try {
     const after = (await measure(head)) / 1000;
     line += ` ${after.toFixed(1)} s at ${head},`;
     const before = (await measure(baseline)) / 1000;
-    const ratio = after / before;
-    line += ` ${before.toFixed(1)} s at ${baseline}, ratio ${ratio.toFixed(3)}, target ${target?.toFixed(3) ?? "none"}`;
-    if (target !== undefined && ratio > target) exitCode ||= 1;
+    line += ` ${before.toFixed(1)} s at ${baseline}, ratio ${(after / before).toFixed(3)}`;
+    if (maxSeconds !== undefined && after > maxSeconds) {
+      line += `, over the target of ${maxSeconds} s`;
+      exitCode ||= 1;
+    }
   } catch (error) {
     line += ` not measured: ${(error as Error).message}`;
     exitCode = 2;
