@@ -1,5 +1,5 @@
 // Plays the README's incidents from the installed package.
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listMissingPackages } from "@fieldbook/rehearse";
@@ -34,6 +34,8 @@ describe.skipIf(!canRehearse)("the README's rehearsals", { timeout: 900_000 }, (
     // The test runner has already built it if the CLI's tests use it too.
     if (process.env["TEST_INSTALLED_CLI"] === undefined) await buildTarball();
     await installTarball(project);
+    const created = await runShell(findCommand("fieldbook edition new"));
+    expect(created.exitCode, created.stderr).toBe(0);
   }, 900_000);
 
   it("plays checkout to a grade", async () => {
@@ -46,12 +48,21 @@ describe.skipIf(!canRehearse)("the README's rehearsals", { timeout: 900_000 }, (
   });
 
   it("plays a new edition's postmortem, which a restart doesn't fix, and its hints do", async () => {
-    expect((await runShell(findCommand("fieldbook edition new"))).exitCode).toBe(0);
     const start = findCommand("fieldbook rehearse ours/");
     const restarted = await play(start, "ssh db1 systemctl restart postgresql");
     expect(restarted.exitCode, restarted.stderr).toBe(1);
     expect(restarted.stdout).toMatch(/Checkout came back.*✕ after a reboot.*What happened: A new report/s);
     const hinted = await runShell(`${start} --runbook ${start.split(" ").at(-1)}`);
     expect(hinted.exitCode, hinted.stdout + hinted.stderr).toBe(0);
+  });
+
+  it("records a pass for its runbook, and builds the pages that the README names", async () => {
+    const tested = await runShell(findCommand("fieldbook edition test"));
+    expect(tested.exitCode, tested.stdout + tested.stderr).toBe(0);
+    const built = await runShell("fieldbook edition build ours");
+    expect(built.exitCode, built.stderr).toBe(0);
+    const readPage = (path: string): string => readFileSync(join(project, "ours/dist", path, "index.html"), "utf8");
+    expect(readPage("pages/postmortems/playable-runbook")).toContain("3 of 4 steps");
+    expect(readPage("tracks/on-call")).toContain("Before you take the pager");
   });
 });

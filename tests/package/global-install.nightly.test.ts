@@ -31,8 +31,8 @@ beforeAll(async () => {
   if (process.env["TEST_INSTALLED_CLI"] === undefined) await buildTarball();
   mkdirSync(join(home, "node"));
   symlinkSync(pinnedNode, join(home, "node", "node"));
-  cpSync(tarball, join(home, basename(tarball)));
-  await run(`${findCommand("npm install -g")}; rm *.tgz`);
+  cpSync(tarball, join(home, "dist", basename(tarball)));
+  await run(`${findCommand("npm install -g")}; rm -r dist`);
 }, 600_000);
 
 afterAll(() => rmSync(home, { recursive: true, force: true }));
