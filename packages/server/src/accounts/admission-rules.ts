@@ -103,8 +103,7 @@ async function findNewUserDenial(store: Store, rules: RoleRules, profile: Profil
 /** Ends the sessions and tokens of a user who has left the allowed groups or domains. */
 export async function revokeIfLeft(store: Store, rules: RoleRules, profile: Profile, user: LinkedUser): Promise<void> {
   const email = readEmail(profile);
-  const hasLeftGroups = lacksGroup(rules, profile) && !hasGroupOverage(profile, rules.claim);
-  const hasLeft = hasLeftGroups || (email !== "" && isOutsideDomains(rules, email));
+  const hasLeft = lacksGroup(rules, profile) || (email !== "" && isOutsideDomains(rules, email));
   if (!hasLeft || user.role === "owner") return;
   await getAccountDatabase(store)
     .transaction()

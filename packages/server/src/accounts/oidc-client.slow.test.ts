@@ -123,7 +123,7 @@ describe("the OIDC client", () => {
     expect(await team.accounts.listUsers()).toMatchObject([{ role: "editor" }]);
   });
 
-  it("rejects another issuer, unless it's configured or already has users", async () => {
+  it("rejects another issuer, even one that has users, unless it's configured", async () => {
     const other = await startProvider();
     onTestFinished(other.stop);
     const alias = createServer((_request, response) => {
@@ -148,8 +148,8 @@ describe("the OIDC client", () => {
     ]);
     expect((await signInWithSso(restart(other.issuer), "ada")).actor?.role).toBe("editor");
     expect(log).toEqual([]);
-    expect((await signInWithSso(restart(), "ada")).actor?.role).toBe("editor");
-    expect(log).toEqual([expect.stringMatching(/^FIELDBOOK_OIDC_DISCOVERY_URL doesn't match/)]);
+    expect(await start()).toContain("error=provider_away");
+    expect(log).toEqual([expect.stringMatching(/FIELDBOOK_OIDC_DISCOVERY_URL doesn't match/)]);
     expect(await start(`${other.issuer}/other`)).toContain("error=provider_away");
   });
 

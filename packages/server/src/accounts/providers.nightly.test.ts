@@ -113,26 +113,26 @@ describeEachStore(({ open }) => {
     it.for([
       { _claim_names: { groups: "src1" }, _claim_sources: { src1: { endpoint: "http://127.0.0.1:1/groups" } } },
       { hasgroups: true },
-    ])("changes nothing and grants nothing after the group overage %j", async (overage) => {
+    ])("grants nothing and keeps no role after the group overage %j", async (overage) => {
       const roles = { FIELDBOOK_OIDC_ROLES: `${groupId}=editor; guests=reader` };
       const { store, accounts, admit, signIn, restart, log } = await setUp(issuers.entra, {
         ...roles,
         FIELDBOOK_OIDC_DEFAULT_ROLE: "none",
       });
       const { actor, session } = await signIn(entra("ada", { groups: [groupId] }));
+      const bystander = await signIn(entra("cleo", { groups: [groupId] }));
       const token = await createApiToken(store, actor!, { name: "CI", scope: "write" });
       expect(await admit(entra("ada", overage))).toBe("groups_not_listed");
       expect(await admit(entra("ben", overage))).toBe("groups_not_listed");
-      expect(await accounts.identify(session)).toMatchObject({ role: "editor" });
-      expect(await identifyByToken(store, token, true)).toMatchObject({ role: "editor" });
+      expect(await accounts.identify(session)).toBeUndefined();
+      expect(await identifyByToken(store, token, true)).toBeUndefined();
 
       const withDefault = restart({ ...roles, FIELDBOOK_OIDC_DEFAULT_ROLE: "contributor" });
-      expect(await withDefault.admit(entra("ada", overage))).toBe("editor");
+      expect(await withDefault.admit(entra("ada", overage))).toBe("reader");
       expect(await withDefault.admit(entra("ben", overage))).toBe("reader");
       expect(log).toEqual(Array.from({ length: 4 }, () => expect.stringContaining("above 200") as string));
-
-      expect(await admit(entra("ada"))).toBe("no_group");
-      expect(await accounts.identify(session)).toBeUndefined();
+      expect(await accounts.identify(bystander.session)).toMatchObject({ role: "editor" });
+      expect(await admit(entra("ada", { groups: [groupId] }))).toBe("editor");
     });
 
     it("asks for the tenant's own discovery URL", async () => {

@@ -17,7 +17,7 @@ import type { Profile } from "./provider-profile.ts";
 import { findClaim, hasGroupOverage, readClaim, readEmail, readName } from "./provider-profile.ts";
 import { createSignIn, ignoreClientError } from "./sign-in.ts";
 import type { SignIn, SignInSettings } from "./sign-in.ts";
-import { bindLinksToIssuer, getIdentity, hasLinks, linkIfApproved } from "./sso-links.ts";
+import { bindLinksToIssuer, getIdentity, linkIfApproved } from "./sso-links.ts";
 import { denials, explainProviderError, groupOverage } from "./sso-failures.ts";
 import type { Denial } from "./sso-failures.ts";
 import { buildSignInUrl } from "./return-url.ts";
@@ -90,7 +90,7 @@ export class SingleSignOn {
   /** @throws ProviderError */
   async #discover(): Promise<SignIn> {
     const client = await OidcClient.discover(this.#settings.oidc, this.#roleClaim);
-    await this.#checkIssuer(client);
+    this.#checkIssuer(client);
     const usersWithMultipleLinks = await bindLinksToIssuer(this.#store, client.issuer);
     if (usersWithMultipleLinks.length > 0) {
       const pages = usersWithMultipleLinks.map((id) => `/people/${id}/`).join(", ");
@@ -151,7 +151,7 @@ export class SingleSignOn {
   }
 
   /** @throws ProviderError if the discovery document names an issuer that the administrator didn't choose. */
-  async #checkIssuer({ issuer, hasExpectedIssuer }: OidcClient): Promise<void> {
+  #checkIssuer({ issuer, hasExpectedIssuer }: OidcClient): void {
     if (issuer.includes("{tenantid}")) {
       throw new ProviderError(
         "FIELDBOOK_OIDC_DISCOVERY_URL is shared by all Entra ID tenants. Replace common or organizations in it with your tenant's ID.",
@@ -160,9 +160,7 @@ export class SingleSignOn {
     if (hasExpectedIssuer) return;
     const isPinned = this.#settings.oidc.issuer !== undefined;
     const problem = `${isPinned ? "FIELDBOOK_OIDC_ISSUER" : "FIELDBOOK_OIDC_DISCOVERY_URL"} doesn't match the issuer in the discovery document, ${JSON.stringify(issuer)}. If that's your provider, set FIELDBOOK_OIDC_ISSUER to it.`;
-    // Existing links show that users signed in through this alias, and they mustn't be locked out.
-    if (isPinned || !(await hasLinks(this.#store, issuer))) throw new ProviderError(problem);
-    this.#onError(problem);
+    throw new ProviderError(problem);
   }
 
   /** Logs a missing role claim, which is usually a configuration error. Some providers also omit an empty list. */
@@ -171,7 +169,7 @@ export class SingleSignOn {
     if (claim === undefined || findClaim(profile, claim) !== undefined) return;
     this.#onError(
       hasGroupOverage(profile, claim)
-        ? `A user's role wasn't updated. ${groupOverage}`
+        ? `A user was given the lowest role. ${groupOverage}`
         : `The provider sent no "${claim}" claim in the ID token or UserInfo, so the default role applies. Unless this user has no groups, check FIELDBOOK_OIDC_ROLE_CLAIM, FIELDBOOK_OIDC_SCOPES, and the provider's claim mapping.`,
     );
   }

@@ -21,13 +21,6 @@ export const getIdentity = (profile: Profile): string =>
 /** A stored link may hold only the subject, until `bindLinksToIssuer` runs. */
 export const hasIssuer = (accountId: string): boolean => /^iss=.* sub=/.test(accountId);
 
-/** Reports whether any user is linked to the issuer. Links that predate stored issuers count for every issuer. */
-export async function hasLinks(store: Store, issuer: string): Promise<boolean> {
-  const accounts = getAccountDatabase(store).selectFrom("account").select("accountId");
-  const links = await accounts.where("providerId", "=", oidcProvider).execute();
-  return links.some(({ accountId: id }) => id.startsWith(formatIssuerPrefix(issuer)) || !hasIssuer(id));
-}
-
 /**
  * Binds the links that hold only a subject to the configured issuer. This can't be a schema migration
  * because the issuer is known only after discovery.

@@ -80,10 +80,10 @@ export async function syncProfile(
       if (user === undefined) return;
       const email = (isEmailUnverified(profile) ? "" : readEmail(profile)) || user.email;
       const name = readName(profile, "") || user.name || readName({}, email);
-      const areGroupsUnknown = hasGroupOverage(profile, rules.claim);
       // Without FIELDBOOK_OIDC_ROLES, owners assign the roles of existing users.
-      const isManaged = user.role !== "owner" && (isNew || (rules.roles.size > 0 && !areGroupsUnknown));
-      const groupRole = areGroupsUnknown ? findLowestRole(rules) : mapGroupsToRole(profile, rules);
+      const isManaged = user.role !== "owner" && (isNew || rules.roles.size > 0);
+      // A user whose groups are unknown may have left the one that gave them their role.
+      const groupRole = hasGroupOverage(profile, rules.claim) ? findLowestRole(rules) : mapGroupsToRole(profile, rules);
       const invitedRole = isNew ? await redeemInvitations(store, tx, userId, profile) : undefined;
       // With FIELDBOOK_OIDC_ROLES, the next sign-in would undo the invitation's role.
       const assignedRole = rules.roles.size > 0 ? groupRole : limitToSsoRole(invitedRole);
