@@ -144,7 +144,12 @@ describe("a backup", () => {
         await backUp(store, file);
       });
       const intact = readFileSync(file);
-      for (const corrupt of [intact.subarray(0, intact.length - 600), Buffer.from("no backup"), Buffer.alloc(0)]) {
+      // In a SQLite file, this changes one letter of a post, which leaves the file's structure intact.
+      const changed = Buffer.from(intact);
+      const position = intact.indexOf("Three @ada");
+      changed[position === -1 ? 100 : position]! ^= 1;
+      const truncated = intact.subarray(0, intact.length - 600);
+      for (const corrupt of [changed, truncated, Buffer.from("no backup"), Buffer.alloc(0)]) {
         writeFileSync(file, corrupt);
         const target = createDataDir();
         await expect(restore(file, target, open)).rejects.toThrow(/corrupt|isn't a Fieldbook backup/);

@@ -44,6 +44,8 @@ export const journalSchema = v.object({
   erasedThreads: strings,
   /** The changes to each person's texts, by `getPersonKey`. */
   erasedPeople: v.record(v.string(), v.picklist(["kept", "deleted"])),
+  /** When each user last deleted their saved numbers, as Unix time in milliseconds, by user ID. */
+  erasedNumbers: v.optional(v.record(v.string(), v.number())),
   /** The identity hashes of users in `blocked.txt`, by user ID. That file has no teams or times. */
   earlierBlocks: v.record(v.string(), strings),
 });

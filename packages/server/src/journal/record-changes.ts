@@ -2,11 +2,12 @@ import { getAccountDatabase } from "../accounts/account-tables.ts";
 import type { BackupStamp } from "../data/backup-stamp.ts";
 import type { Store } from "../data/store.ts";
 import { listRemovals } from "../personal-data/removal-tables.ts";
+import { numbersDeleted } from "../saved-work/saved-work.ts";
 import { threadDeleted } from "../threads/delete-content.ts";
 import { addErasedPerson, getPersonKey, isUserBlocked, listBlockedHashes, listHashes, union } from "./journal.ts";
 import type { Journal, UserAccess } from "./journal.ts";
 import { updateJournal } from "./journal-file.ts";
-import { readAccess } from "./read-access.ts";
+import { byRestore, readAccess } from "./read-access.ts";
 
 /** Takes the later version of each value. */
 function mergeAccess(saved: UserAccess, current: UserAccess): UserAccess {
@@ -40,6 +41,12 @@ export async function recordChanges(store: Store, dir: string, { team, takenAt }
   const blocks = await db.selectFrom("blocked_identity").select("identity_hash").execute();
   const threads = await db.selectFrom("audit_entry").select("subject").where("action", "=", threadDeleted).execute();
   const posts = await store.db.selectFrom("post").select("id").where("deleted_at", "is not", null).execute();
+  const numbers = await db
+    .selectFrom("audit_entry")
+    .select(["subject", "at"])
+    .where("action", "=", numbersDeleted)
+    .where("detail", "!=", byRestore)
+    .execute();
   const blockedHere = new Set(blocks.map(({ identity_hash }) => identity_hash));
   await updateJournal(dir, (journal) => {
     journal.erasedPosts = union(
@@ -50,6 +57,10 @@ export async function recordChanges(store: Store, dir: string, { team, takenAt }
       journal.erasedThreads,
       threads.map(({ subject }) => subject),
     );
+    for (const { subject, at } of numbers) {
+      journal.erasedNumbers ??= {};
+      journal.erasedNumbers[subject] = Math.max(at, journal.erasedNumbers[subject] ?? 0);
+    }
     for (const { person_id, texts } of people) addErasedPerson(journal, getPersonKey(team, person_id), texts);
     for (const [id, access] of users) journal.users[id] = mergeAccess(journal.users[id] ?? access, access);
 

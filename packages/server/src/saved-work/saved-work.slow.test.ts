@@ -12,7 +12,7 @@ import { openStore } from "../data/store.ts";
 import type { Store } from "../data/store.ts";
 import { createDiscussion } from "../discussion.ts";
 import { allMigrations, openFieldbookStore } from "../open-fieldbook-store.ts";
-import { maxWorkBytes, readWork, saveWork } from "./saved-work.ts";
+import { maxWorkBytes, readWork, saveWork, setKeepsNumbers } from "./saved-work.ts";
 import { getWorkDatabase, workMigrations } from "./work-tables.ts";
 
 const origin = "http://localhost:4321";
@@ -145,6 +145,34 @@ describe("saved work", () => {
       const work = await saveWork(restored, bob.person.id, [change("numbers:new", "2")]);
       await restored.close();
       expect([toValues(work), offersDeletion(work)]).toEqual([{ code: "x", "numbers:old": "1" }, true]);
+    });
+
+    it("loses its numbers in a restore if their user deleted them since the backup, and only then", async () => {
+      const store = await open();
+      const { ada, bob } = await openTeam(store);
+      const { dataDir: dir } = await newSettings();
+      const restoreKeys = async (name: string) => {
+        const target = await newSettings();
+        await restore(join(dir, name), target, openFieldbookStore);
+        const restored = await openFieldbookStore(target);
+        // Backing up restored data mustn't look like a new deletion.
+        await backUp(restored, join(dir, `after-${name}`));
+        const work = await Promise.all([ada, bob].map(({ person }) => readWork(restored, person.id)));
+        await restored.close();
+        return work.map((saved) => Object.keys(toValues(saved)).toSorted());
+      };
+      for (const user of [ada, bob]) {
+        await setKeepsNumbers(store, user.person.id, true);
+        await user.save([change("code", "x"), change("numbers:old", "1")]);
+      }
+      await backUp(store, join(dir, "monday"));
+      await setKeepsNumbers(store, bob.person.id, false);
+      await setKeepsNumbers(store, bob.person.id, true);
+      await bob.save([change("numbers:new", "2")]);
+      await backUp(store, join(dir, "tuesday"));
+      const adasKeys = ["code", "numbers:old"];
+      expect(await restoreKeys("monday")).toEqual([adasKeys, ["code"]]);
+      expect(await restoreKeys("tuesday")).toEqual([adasKeys, ["code", "numbers:new"]]);
     });
 
     it("stays as it is when someone else saves the same keys or withdraws their consent", async () => {

@@ -71,7 +71,7 @@ function describeOwners({ owners, users, erasures }: Report): readonly string[] 
 export function describeRestore(report: Report): readonly string[] {
   const { users, revokedTokens, clearedConsents, endedShares } = report;
   const revocation = `Revoked all sessions, all unused links, and ${pluralize(revokedTokens, "API token")}. Scripts and feed readers need new tokens from /account/.`;
-  const consents = `Cleared consent to save numbers for ${pluralize(clearedConsents, "user")}, who may have withdrawn it since the backup. Their saved numbers were restored. Ask them to choose again at /account/.`;
+  const consents = `Cleared consent to save numbers for ${pluralize(clearedConsents, "user")}, who may have withdrawn it since the backup. Their saved numbers were restored, unless the journal says that they deleted them. Ask them to choose again at /account/.`;
   const shares =
     "Ended all sharing of track progress, because learners may have stopped since the backup. Their progress was restored. Ask them to share again on each track's page.";
   return [
