@@ -118,6 +118,8 @@ it.each([
   ["```sh\u00A0fault\u00A0check\nfalse\n```", 9],
   ["!!! note\n\n    ```sh fault stored\n    false\n    ```", 11],
   ["```sql fault check\nSELECT 1\n```", 9],
+  ["```sh check\nfalse\n```", 9],
+  ["- ```bash Setup\n  false\n  ```", 9],
 ])("rejects a block that would never run: %j", (text, line) => {
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));
 });
@@ -127,6 +129,8 @@ it.each([
   "<div hidden>\n\n```sh fault check\nfalse\n```\n\n</div>",
   "<!--\n```sh fault check\nfalse\n```\n-->",
   "````md\n```sh fault check\nfalse\n```\n````",
+  "<!--\n```sh check\nfalse\n```\n-->",
+  "```http request\nGET /\n```",
 ])("ignores a block that's commented out or quoted: %j", (text) => {
   expect(parseIncidentFile(playable + text, "a.md").check).toBeUndefined();
 });

@@ -13,7 +13,7 @@ import {
 } from "./incident-options.ts";
 import type { OwnOptions } from "./incident-options.ts";
 import type { MarkdownFile } from "./rich-text.ts";
-import { isFaultBlock } from "./runbook-steps.ts";
+import { isFaultBlock, shellLanguages } from "./runbook-steps.ts";
 
 export interface IncidentScript {
   readonly code: string;
@@ -202,12 +202,25 @@ export const hasUnreadScript = (file: MarkdownFile): boolean =>
     .split("\n")
     .some((text, index) => (anyFence.test(text) || optionalFence.test(text)) && !isAccountedFor(index + 1, file));
 
+/** Rejects `sh check` where its author meant `sh fault check`. */
+function assertHasFaultMarker(node: Code, path: string): void {
+  const [name, value] = listFenceAttributes(node)[0] ?? [];
+  const kind = markers.find((marker) => marker === name?.toLowerCase());
+  if (kind === undefined || value !== undefined || !shellLanguages.has(node.lang?.toLowerCase() ?? "")) return;
+  throw new ContentError(
+    { path, line: node.position?.start.line ?? 1 },
+    `This ${kind} block isn't marked "fault", so it would never run.`,
+    `Mark it "sh fault ${kind}". If it's only an example, mark it "sh".`,
+  );
+}
+
 /**
  * Rejects a block, such as a check, that Markdown doesn't read as a script. Skipping it would let a harmful fix pass.
  *
  * @throws ContentError
  */
 export function assertNoUnreadScript(file: MarkdownFile, path: string): void {
+  visit(file.tree, "code", (node) => assertHasFaultMarker(node, path));
   for (const [index, text] of file.source.split("\n").entries()) {
     const kind = optionalFence.exec(text)?.[1]?.toLowerCase();
     if (kind === undefined) continue;

@@ -36,7 +36,7 @@ export interface RunbookStep {
   readonly advice?: string | undefined;
 }
 
-const shellLanguages = new Set(["sh", "bash", "shell"]);
+export const shellLanguages = new Set(["sh", "bash", "shell"]);
 const displayLanguages = new Set(["text", "txt", "mermaid"]);
 /** A person runs these in another tool, so an "Expect" paragraph below one isn't about the step above it. */
 const queryLanguages = new Set(["promql", "logql", "traceql"]);

@@ -50,6 +50,35 @@ describe.skipIf(!canRun)("a file's setup and check", { concurrent: true, timeout
     expect(run.unchecked).toMatch(/the rows in quota, which change by themselves/u);
   });
 
+  const addOrders = `INSERT INTO orders (ref, customer, cents) SELECT 'o''brien ' || n, 7, 500 FROM generate_series(1, 50) n;
+    INSERT INTO order_lines SELECT id, 1, 'crate', 500 FROM orders WHERE ref LIKE '%brien%';`;
+
+  it("protects the orders that the setup added, but not the player's test orders", async () => {
+    const testOrder =
+      "SELECT place_order('test', 1); SELECT place_order('gone', 1); DELETE FROM orders WHERE ref = 'gone';";
+    const damage =
+      "DELETE FROM orders WHERE ref LIKE '%brien 7'; UPDATE order_lines SET cents = 0 WHERE sku = 'crate';";
+    const file = rewind + block("setup", sql(addOrders));
+    const correct = await fix(file, `${advance}\n${sql(testOrder)}`);
+    expect([correct.verdict, correct.changes, correct.unchecked]).toEqual(["passed", [], undefined]);
+    const { problems, checks } = await fix(file, `${advance}\n${sql(damage)}`);
+    expect(problems).toEqual({ "other rows": "failed" });
+    const { saw } = checks.find(({ name }) => name === "other rows")!;
+    expect([saw, saw]).toEqual([
+      expect.stringContaining("1 row in orders"),
+      expect.stringContaining("50 rows in order_lines"),
+    ]);
+  });
+
+  it("doesn't blame the player for a setup's job that keeps changing its orders", async () => {
+    const job = `while :; do psql -h db1 -U postgres shop -c "UPDATE orders SET cents = cents + 1 WHERE ref LIKE '%brien%'"; sleep 1; done`;
+    const run = await fix(rewind + block("setup", `${sql(addOrders)}\n${addService("interest", job)}`), advance);
+    expect([run.verdict, run.unchecked]).toEqual([
+      "passed",
+      expect.stringContaining("the rows in orders, which change"),
+    ]);
+  });
+
   it("protects the setup's objects and rows, even if the check puts them back", async () => {
     const check = block("check", sql("INSERT INTO sessions VALUES ('card-7');"));
     const damage = sql("DROP TRIGGER fraud_check ON orders; DELETE FROM sessions WHERE card = 'card-7';");

@@ -1,5 +1,6 @@
 // The steps that a file's incident takes on any servers: its setup, and the record of its fault.
 import type { IncidentFile, IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
+import { isDeepStrictEqual } from "node:util";
 import type { Check } from "../incident.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import { readUnitStates } from "../sandbox/unit-states.ts";
@@ -7,8 +8,14 @@ import { formatList } from "../screens/wrap.ts";
 import { formatCount } from "../postgres-stack/checks.ts";
 import type { Baseline } from "../postgres-stack/rules/baseline.ts";
 import { readRows, readTables } from "../postgres-stack/rules/read-state.ts";
-import { findTableUse, omitClientData, readWrites } from "../postgres-stack/rules/table-use.ts";
-import type { TableUse } from "../postgres-stack/rules/table-use.ts";
+import {
+  findTableUse,
+  omitClientData,
+  readOrderKeys,
+  readWrites,
+  stockTableUse,
+} from "../postgres-stack/rules/table-use.ts";
+import type { OrderKeys, TableUse } from "../postgres-stack/rules/table-use.ts";
 import type { Servers } from "../postgres-stack/servers.ts";
 import { addSequences, mentions } from "./may-change.ts";
 import { createBlockError, requireBlock } from "./run-script.ts";
@@ -48,9 +55,27 @@ export function listBlocks(file: IncidentFile, settings: string): Blocks {
 async function countRows(system: System, tableUse: TableUse): Promise<number | undefined> {
   const tables = await readTables(system, "db1");
   // Without columns, all of a table's rows have the same hash.
-  const names = tables && omitClientData(tables, tableUse).map(({ name }) => ({ name, columns: [] }));
+  const names = tables && omitClientData(tables, tableUse).map((table) => ({ ...table, columns: [] }));
   const counted = names && (await readRows(system, "db1", names));
   return counted?.flatMap(([, rows]) => Object.values(rows)).reduce((sum, count) => sum + count, 0);
+}
+
+/** Reads the rows of the orders that the setup added, by table. */
+async function readSetupOrders(system: System, orders: readonly OrderKeys[]) {
+  if (orders.length === 0) return [];
+  const tables = await readTables(system, "db1");
+  const withOrders =
+    tables && omitClientData(tables, { ...stockTableUse, orders }).filter(({ only }) => only !== undefined);
+  return withOrders && (await readRows(system, "db1", withOrders));
+}
+
+/** Lists the orders that aren't among the `earlier` ones. Past the limit, it stops at enough to reject the setup. */
+async function listNewOrders(
+  system: System,
+  earlier: readonly OrderKeys[] = [],
+): Promise<readonly OrderKeys[] | undefined> {
+  const refs = new Set(earlier.map(({ ref }) => ref));
+  return (await readOrderKeys(system, maxSetupRows * 1.02 + refs.size))?.filter(({ ref }) => !refs.has(ref));
 }
 
 /**
@@ -69,7 +94,10 @@ export async function setUp(
     return;
   }
   const existing = await readWrites(system);
+  const earlierOrders = await listNewOrders(system);
   const output = await requireBlock(system.sandbox, block);
+  const orders = earlierOrders && (await listNewOrders(system, earlierOrders));
+  const ordersAtStart = orders && (await readSetupOrders(system, orders));
   const start = await readWrites(system);
   const { ok, saw } = await checkService();
   if (ok === undefined) throw createBlockError(block, `After the setup, ${saw}`, "Try again when the machine is idle.");
@@ -78,14 +106,19 @@ export async function setUp(
     throw createBlockError(block, `The setup broke service: ${saw}`, hint, output);
   }
   const end = await readWrites(system);
+  const ordersAtEnd = orders && (await readSetupOrders(system, orders));
   const hint = "Leave db1 open to the role postgres, with no table locked, and at most 100 columns in each.";
   const unrecorded = createBlockError(block, "The database couldn't be recorded after the setup", hint);
   if (existing === undefined || start === undefined || end === undefined) throw unrecorded;
-  const tableUse = findTableUse(
+  if (ordersAtStart === undefined || ordersAtEnd === undefined) throw unrecorded;
+  const use = findTableUse(
     existing.map(({ name }) => name),
     start,
     end,
   );
+  // Clients write to the order tables too, so only the rows themselves show whether a job is changing them.
+  const changingOrders = ordersAtStart.filter((table, index) => !isDeepStrictEqual(table, ordersAtEnd[index]));
+  const tableUse = { ...use, orders, changing: [...use.changing, ...changingOrders.map(([{ name }]) => name)] };
   const rows = await countRows(system, tableUse);
   if (rows === undefined) throw unrecorded;
   // The shop's own few hundred rows mustn't put a round number over the limit.

@@ -4,7 +4,15 @@ import { pluralize } from "@fieldbook/kernel/internal";
 export interface Table {
   readonly name: string;
   readonly columns: readonly string[];
+  /** Limits the comparison to the rows that have one of these values in a column. See `selectKey`. */
+  readonly only?: { readonly column: string; readonly keys: readonly string[] };
 }
+
+/** Returns SQL for a short hash of a column in the row `_json`. Unlike the column's value, it needs no quoting. */
+export const selectKey = (column: string): string => `left(md5(_json ->> '${column}'), 16)`;
+
+const formatFilter = (only: Table["only"]): string =>
+  only === undefined ? "" : ` WHERE ${selectKey(only.column)} = ANY ('{${only.keys.join(",")}}')`;
 
 /** The number of copies of each row in a table, by the row's hash. */
 export type Rows = Readonly<Record<string, number>>;
@@ -24,11 +32,11 @@ export interface RowComparison {
 }
 
 /** Hashes only these columns, so that adding another doesn't change a row. A dropped table has no rows. */
-export const selectRows = ({ name, columns }: Table): string =>
+export const selectRows = ({ name, columns, only }: Table): string =>
   `SELECT CASE WHEN to_regclass('${name}') IS NULL THEN $$SELECT '{}'$$ ELSE $$
     SELECT coalesce(jsonb_object_agg(hash, count), '{}') FROM (
       SELECT md5(jsonb_build_array(${columns.map((column) => `_json -> '${column}'`).join(", ")})::text) AS hash, count(*)
-      FROM ${name} _row, to_jsonb(_row) _json GROUP BY 1
+      FROM ${name} _row, to_jsonb(_row) _json${formatFilter(only)} GROUP BY 1
     ) hashes $$ END \\gexec\n`;
 
 /** A row may be as it was before the fault, or as the fault left it. */

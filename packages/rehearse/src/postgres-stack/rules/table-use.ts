@@ -1,13 +1,27 @@
 // Works out which rows change while the system is healthy, so that the operator isn't blamed for them.
 import type { Servers } from "../servers.ts";
 import { prepareSession } from "./queries.ts";
+import { selectKey } from "./rows.ts";
 import type { Table } from "./rows.ts";
 
 /** The tables that clients update or delete from. Orders are compared with the client's record instead. */
 const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
 
-/** Clients update the stock and loyalty points, and an event that's resent is still the same event. */
-const volatileColumns = new Set(["stock.on_hand", "customers.loyalty", "outbox.position", "outbox.created_at"]);
+/** Clients update the stock, loyalty points, and an order's status. An event that's resent is still the same event. */
+const volatileColumns = new Set([
+  "stock.on_hand",
+  "customers.loyalty",
+  "orders.status",
+  "orders.updated_at",
+  "outbox.position",
+  "outbox.created_at",
+]);
+
+/** An order's `ref` and `id`, as `selectKey` hashes them. The web stack's orders have no `id`. */
+export interface OrderKeys {
+  readonly ref: string;
+  readonly id: string | undefined;
+}
 
 const updatedTables = new Set(["stock", "customers"]);
 
@@ -19,18 +33,38 @@ export interface TableUse {
   readonly changing: readonly string[];
   /** The tables that they insert into. */
   readonly growing: readonly string[];
+  /** The orders that it added. No client has a record of them, so they're compared like any other rows. */
+  readonly orders?: readonly OrderKeys[];
 }
 
 export const stockTableUse: TableUse = { created: [], changing: [], growing: [] };
 
-export const omitClientData = (tables: readonly Table[], { created, changing }: TableUse): readonly Table[] =>
+function findSetupRows(table: string, orders: readonly OrderKeys[]): Table["only"] {
+  if (orders.length === 0) return undefined;
+  if (table === "orders") return { column: "ref", keys: orders.map(({ ref }) => ref) };
+  return table === "order_lines" ? { column: "order_id", keys: orders.flatMap(({ id }) => id ?? []) } : undefined;
+}
+
+export const omitClientData = (
+  tables: readonly Table[],
+  { created, changing, orders = [] }: TableUse,
+): readonly Table[] =>
   tables.flatMap((table) => {
     const { name, columns } = table;
     if (changing.includes(name)) return [];
     if (created.includes(name)) return [table];
-    if (clientTables.has(name)) return [];
-    return [{ name, columns: columns.filter((column) => !volatileColumns.has(`${name}.${column}`)) }];
+    const only = findSetupRows(name, orders);
+    if (clientTables.has(name) && only === undefined) return [];
+    return [{ name, columns: columns.filter((column) => !volatileColumns.has(`${name}.${column}`)), only }];
   });
+
+/** Lists up to `limit` orders, apart from the running clients'. Returns `undefined` if the query fails. */
+export async function readOrderKeys(servers: Servers, limit: number): Promise<readonly OrderKeys[] | undefined> {
+  const select = `SELECT concat_ws(' ', ${selectKey("ref")}, ${selectKey("id")})
+    FROM orders _row, to_jsonb(_row) _json WHERE _json ->> 'ref' !~ '^(web[0-9]|cart-)' LIMIT ${limit}`;
+  const rows = await servers.query("db1", `${prepareSession} ${select}`, 60);
+  return rows?.map((row) => row.split(" ")).map(([ref = "", id]) => ({ ref, id }));
+}
 
 /** The number of rows that have ever been written to a table. */
 export interface Writes {
