@@ -71,16 +71,38 @@ function findRival(decision: DecisionData, values: Values, name: string, value: 
   return own !== undefined && ranked[0]!.total < own.total ? ranked[0]!.option : undefined;
 }
 
-/** Searches between an input's value and `limit`. That assumes that an option doesn't lose and then win again. */
-function findSwitch(decision: DecisionData, values: Values, name: string, limit: number) {
-  if (findRival(decision, values, name, limit) === undefined) return undefined;
-  let [wins, loses] = [values[name]!, limit];
+/** Narrows down two values of an input, and returns the one where the favorite loses. */
+function bisect(isLoss: (value: number) => boolean, wins: number, loses: number): number {
   for (let step = 0; step < bisections; step += 1) {
     const middle = (wins + loses) / 2;
-    if (findRival(decision, values, name, middle) === undefined) wins = middle;
-    else loses = middle;
+    if (isLoss(middle)) loses = middle;
+    else wins = middle;
   }
-  return { rival: findRival(decision, values, name, loses)!, at: loses };
+  return loses;
+}
+
+const samples = 100;
+
+/**
+ * Finds the nearest value between an input's own and `limit` where another option wins. If the totals aren't linear,
+ * the favorite can win again further on, and `until` is where.
+ */
+function findSwitch(decision: DecisionData, values: Values, name: string, limit: number) {
+  const start = values[name]!;
+  const isLoss = (value: number): boolean => findRival(decision, values, name, value) !== undefined;
+  // A limit can be millions of times the reader's number, so the steps grow geometrically.
+  const span = Math.asinh(limit) - Math.asinh(start);
+  const between = Array.from({ length: samples - 1 }, (_, step) =>
+    Math.sinh(Math.asinh(start) + (span * (step + 1)) / samples),
+  );
+  const points = [start, ...between, limit];
+  const losses = points.map(isLoss);
+  const first = losses.indexOf(true);
+  if (first === -1) return undefined;
+  const at = bisect(isLoss, points[first - 1]!, points[first]!);
+  const end = losses.indexOf(false, first);
+  const until = end === -1 ? undefined : bisect(isLoss, points[end]!, points[end - 1]!);
+  return { rival: findRival(decision, values, name, at)!, at, until };
 }
 
 /** A count this many times the reader's estimate is too unlikely to mention, such as a region failing every month. */
@@ -97,8 +119,10 @@ function describeSwitch(decision: DecisionData, values: Values, input: DecisionI
   const max = isCount ? Math.min(input.max, maxCountFactor * Math.max(1, values[input.name]!)) : input.max;
   const found = findSwitch(decision, values, input.name, direction === "less than" ? input.min : max);
   if (found === undefined) return undefined;
-  const threshold = formatInput(input, roundRoughly(found.at));
-  const clause = `“${found.rival.name}” wins if ${condition.replace("{}", () => `${direction} about ${threshold}`)}`;
+  const ends = [found.at, found.until ?? []].flat().toSorted((a, b) => a - b);
+  const threshold = ends.map((end) => formatInput(input, roundRoughly(end))).join(" to ");
+  const range = found.until === undefined ? `${direction} about ${threshold}` : `about ${threshold}`;
+  const clause = `“${found.rival.name}” wins if ${condition.replace("{}", () => range)}`;
   return { rival: found.rival, threshold, clause };
 }
 
