@@ -81,10 +81,8 @@ spec:
         - name: merge
           image: fieldbook
           command: [sh, -c]
-          args:
-            - |
-              node_modules/.bin/fieldbook campaign merge /parts/*.json
-              test $? -le 1
+          # This Job fails unless the whole campaign passed.
+          args: [node_modules/.bin/fieldbook campaign merge /parts/*.json]
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
