@@ -35,7 +35,6 @@ export { hasResultStore, reuse, useResultStore } from "./reuse.ts";
 export type { ResultGroup, ResultStore } from "./reuse.ts";
 export { findContentError } from "./content-error.ts";
 export { formatNotices } from "./pages/notices.ts";
-export { failsStrict } from "./pages/advisory.ts";
 export { setBasedOn } from "./editions/based-on.ts";
 export { getBaseQuotes, isOutdated } from "./editions/override.ts";
 export { slugify } from "./parse/block-ids.ts";

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
 import { listAnswerPages } from "../answers/answer-pages.ts";
 import { formatWarning } from "../content-error.ts";
-import { failsStrict } from "../pages/advisory.ts";
 import { formatNotices } from "../pages/notices.ts";
 import { listAnswers } from "../parse/answers.ts";
 import { renderAnswer } from "../render/render-answer.ts";
@@ -152,7 +151,7 @@ describe("a file in answers/", () => {
     const { book, texts, warnings } = publish({ [name]: text });
     expect(texts).toEqual(stock);
     expect(isWarning ? warnings.join() : formatNotices(book)).toContain(reason);
-    expect(failsStrict(book.warnings, "Acme")).toBe(isWarning);
+    expect(book.warnings.length > 0).toBe(isWarning);
   });
 
   it("doesn't follow a symlink, or use two files for one answer", () => {
@@ -236,9 +235,8 @@ it.each([
   `blocks:\n  - { replace: "${key}", why: Ours., text: Use five. }\n`,
   "pages:\n  - { hide: physics/reads, why: Ours. }\n",
 ])("applies an unpinned entry, with a warning that fails --strict: %j", (plan) => {
-  const { book, warnings } = publish({}, plan);
+  const { warnings } = publish({}, plan);
   expect(warnings).toEqual([expect.stringMatching(/ours\/edition.yaml:5.*isn't pinned/)]);
-  expect(failsStrict(book.warnings, undefined)).toBe(true);
   expect(listStates()).toEqual(["not tracked"]);
   pin();
   expect(assemble()).toMatchObject({ warnings: [], overrides: [{ state: "fits" }] });

@@ -3,7 +3,6 @@ import { formatWarning } from "../content-error.ts";
 import { assemble, useEdition, writeEdition } from "../editions/edition.fixture.ts";
 import { renderOrdinaryPage } from "../render/render-chapter-tabs.ts";
 import { fixtureOptions } from "../small-book.fixture.ts";
-import { failsStrict } from "./advisory.ts";
 import { findDroppedText } from "./dropped-text.ts";
 
 useEdition();
@@ -90,14 +89,6 @@ it.each([
   [{ "pages/b.md": "[It](c.pdf)", "pages/c.pdf": "", "pages/d.png": "", "pages/_drafts/e.html": "" }, /^$/],
 ])("reports the files %j", (files, expected) => expect(publish("Text.", files).warnings).toMatch(expected));
 
-it("only fails --strict on the checks that 0.5.0 lacked if the edition sets company", () => {
-  const text = '---\nbanner: Do not use this\n---\n[[b]]\n\n```sh Replica\n--8<-- "e"\n```';
-  const names = ["b.rst", "_c.md", "C++.md", ".pages", "SUMMARY.md"];
-  const { warnings } = publish(text, Object.fromEntries(names.map((name) => [`pages/${name}`, ""]))).book;
-  expect([warnings.length, failsStrict(warnings, undefined), failsStrict(warnings, "Acme")]).toEqual([9, false, true]);
-  expect(failsStrict([], "Acme")).toBe(false);
-});
-
 it.each([
   "[a](gone.md)",
   "<blink>\n\n</blink>",
@@ -105,9 +96,7 @@ it.each([
   "{% if a %}",
   "{{#include a}}",
   "```\n{{#include a}}\n```",
-])("still fails --strict on %j without company", (markdown) =>
-  expect(failsStrict(publish(markdown).book.warnings, undefined)).toBe(true),
-);
+])("warns about %j", (markdown) => expect(publish(markdown).book.warnings).not.toEqual([]));
 
 it("finds any word that's missing, even if the page has it elsewhere", () => {
   const words = ["do", "not", "wipe", "replica", "2", "障害"];

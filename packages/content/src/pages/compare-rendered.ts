@@ -55,9 +55,6 @@ function describeOthers(lines: readonly number[]): string {
   return ` See ${pluralize(others.length, "more line")}: ${others.slice(0, 8).join(", ")}${others.length > 8 ? ", …" : "."}`;
 }
 
-/** Liquid tags and mdBook helpers, which fail `--strict` in every edition. */
-const templateTag = /\{%-? *\w[^{}]*%\}|\{\{ *#\w[^{}]*\}\}/;
-
 /** Markup is meant to be shown if its opening characters are escaped. The `\|` of a table cell doesn't count. */
 function isUnescaped(markup: string, written: string): boolean {
   const [first = "", second = "", ...rest] = markup;
@@ -90,9 +87,8 @@ function reportLeftovers(
   for (const [kind, matches] of Map.groupBy(found, (match) => match.kind)) {
     const { line, markup } = matches[0]!;
     const problem = `${quote(markup)} ${kind.problem}.${describeOthers(matches.map((match) => match.line))}`;
-    const isAdvisory = !matches.some((match) => templateTag.test(match.markup));
     // Markup that opens the same way has one cause.
-    source.warnGrouped(line, problem, kind.hint, { key: kind.problem + markup.slice(0, 2), isAdvisory });
+    source.warnGrouped(line, problem, kind.hint, kind.problem + markup.slice(0, 2));
   }
 }
 
@@ -114,7 +110,7 @@ export function compareRendered(visible: VisibleText, tree: Root, lines: readonl
   if (dropped[0] !== undefined) {
     const problem = `${quote(dropped[0][1])} is in the source, but not on the page.${describeOthers(dropped.map(([line]) => line))}`;
     const isTableRow = body.split("\n")[dropped[0][0] - 1]!.includes("|");
-    source.advise(
+    source.warn(
       dropped[0][0],
       problem,
       isTableRow

@@ -138,7 +138,7 @@ class Translator {
   }
 
   #warnAbout(tag: string): void {
-    this.#source[tag.startsWith("{{") ? "warn" : "advise"](
+    this.#source.warn(
       this.#line,
       `${tag.slice(0, 80)} isn't supported, so it's shown as text.`,
       "Write it in Markdown.",

@@ -138,7 +138,7 @@ function sanitizeSiblings(siblings: readonly RootContent[], source: PageSource):
   const tree = fromHtml(html, { fragment: true, verbose: true });
   for (const element of listUnclosedContainers(tree)) {
     const problem = "This callout or section is never closed, so the text after it is inside it.";
-    source.advise(findLine(element), problem, "Close it, as with ::: or </details> on its own line.");
+    source.warn(findLine(element), problem, "Close it, as with ::: or </details> on its own line.");
   }
   reportDropped(tree, (element) => {
     const hint = "Put it in backticks if it's an example, or write it in Markdown.";

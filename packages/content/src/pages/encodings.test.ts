@@ -14,7 +14,6 @@ import {
 } from "../editions/edition.fixture.ts";
 import { publishSources, readPublishedFile } from "../edits/published-sources.ts";
 import { hashContent } from "../parse/canonical-text.ts";
-import { failsStrict } from "./advisory.ts";
 
 useEdition();
 
@@ -57,7 +56,6 @@ it.each([
     { path: "ours/pages/b.md", line: 1, hint: "Save it as UTF-8." },
     { path: "ours/pages/a.md", hint: "Save ours/pages/b.md as UTF-8." },
   ]);
-  expect(failsStrict(warnings.slice(0, 1), undefined)).toBe(true);
 });
 
 it.each(["_index.md", ".meta.yml", "team.11tydata.json"])(

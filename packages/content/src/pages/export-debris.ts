@@ -23,19 +23,19 @@ function findSplitRow({ children: [header, ...rows] }: Table, text: string): Nod
  * @param lines The source's line number for each line of `text`.
  */
 export function checkExportDebris(tree: Root, text: string, lines: readonly number[], source: PageSource): void {
-  const advise = ({ position }: Nodes, problem: string, hint: string): void =>
-    source.warnGrouped(lines[(position?.start.line ?? 1) - 1] ?? 1, problem, hint, { isAdvisory: true });
+  const warn = ({ position }: Nodes, problem: string, hint: string): void =>
+    source.warnGrouped(lines[(position?.start.line ?? 1) - 1] ?? 1, problem, hint);
   rewriteNodes(tree, (node) => (isLoneBackslash(node) ? [] : [node]));
   visit(tree, (node) => {
     const row = node.type === "table" ? findSplitRow(node, text) : undefined;
     if (row !== undefined)
-      advise(
+      warn(
         row,
         "This table row ends early, so it may be split in two.",
         "Keep a row on one line, with <br> for a line break.",
       );
     // An empty link to an anchor is a heading's permalink.
     if (node.type === "link" && node.children.length === 0 && !node.url.startsWith("#"))
-      advise(node, "This link has no text, so readers can't see it.", "Give it some text, or remove it.");
+      warn(node, "This link has no text, so readers can't see it.", "Give it some text, or remove it.");
   });
 }

@@ -14,7 +14,6 @@ export function checkForeignKey(key: string, value: string, line: number, source
       line,
       `The text in "${key}" isn't on the page.`,
       "Move it out of the front matter, or remove it.",
-      { isAdvisory: true },
     );
   }
 }

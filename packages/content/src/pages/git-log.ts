@@ -3,9 +3,8 @@ import { decodeForScanning } from "@fieldbook/input/decode-text";
 import { queryGit, readGitBlobs, runGit } from "@fieldbook/processes/git";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { ContentError } from "../content-error.ts";
+import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
-import { Advisory } from "./advisory.ts";
 
 export interface FileChange {
   /** Absent for an added file. */
@@ -158,7 +157,7 @@ function descendsFrom(commit: Commit, ancestor: Commit): boolean {
 export function readCommits(dir: EditionDir, warnings: ContentError[]): readonly Commit[] {
   const warn = (gitError: string, hint: string): void => {
     const problem = `Git can't read this repository, so pages have no dates or history: ${gitError.split("\n")[0]}.`;
-    warnings.push(new Advisory({ path: dir.resolvePath(".git"), line: 1 }, problem, hint));
+    warnings.push(new ContentError({ path: dir.resolvePath(".git"), line: 1 }, problem, hint));
   };
   const { status, stdout, stderr, error } = runGit(dir.path, ["rev-parse", "--git-path", "shallow", "--show-prefix"]);
   if (status !== 0) {

@@ -8,7 +8,6 @@ import { getCurrentRing, getLatestReview } from "../lifecycle/ledger-status.ts";
 import type { Ledger } from "../lifecycle/ledger.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";
-import { Advisory } from "./advisory.ts";
 import type { PageReader } from "./draft-page.ts";
 import { assertEditionFits } from "./edition-limits.ts";
 import { findOwningIncident } from "./incident-dirs.ts";
@@ -76,7 +75,7 @@ function assignIds(
     const holder = reserved.includes(plain) ? "a renamed page still" : (holders.get(plain) ?? "a chapter");
     const problem = `This page is at /${id}/, because ${holder} has /${plain}/.`;
     const hint = "Rename the newer file, so that neither URL depends on the other.";
-    reader.warnings.push(new Advisory({ path: files.get(file)!.resolvePath(file), line: 1 }, problem, hint));
+    reader.warnings.push(new ContentError({ path: files.get(file)!.resolvePath(file), line: 1 }, problem, hint));
   }
   return ids;
 }
@@ -94,7 +93,7 @@ function reportUnlisted(
     .toSorted();
   if (unlisted.length === 0) return;
   const problem = `These pages aren't listed, so GitBook and mdBook would hide them, but they're published here: ${unlisted.join(", ")}.`;
-  source.advise(1, problem, "List them, or add draft: true to their front matter.");
+  source.warn(1, problem, "List them, or add draft: true to their front matter.");
 }
 
 /** Lists the Markdown files by path. An edition's file replaces its base's. */

@@ -1,8 +1,7 @@
 /** Works out which page each former name belongs to, from Git and from `movedFrom` in the front matter. */
-import type { ContentError } from "../content-error.ts";
+import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import type { Ledger } from "../lifecycle/ledger.ts";
-import { Advisory } from "./advisory.ts";
 import type { PageLinks } from "./draft-page.ts";
 import type { PageFacts } from "./page-front-matter.ts";
 import type { Departure, PageHistory } from "./page-history.ts";
@@ -28,6 +27,8 @@ export interface PageRecord extends Pick<PageFacts, "status" | "date"> {
   readonly changed: string | undefined;
   /** Its former IDs, except those that another page has now. */
   readonly formerIds: readonly string[];
+  /** The files that had those IDs, according to Git or `movedFrom`. */
+  readonly formerFiles: readonly string[];
   /**
    * Each ID that it's had, starting with the current one, in a form that no other page has had. The second page to be
    * called "pages/outage" has "pages/outage~2".
@@ -125,7 +126,7 @@ export class PageIdentities {
   #reportResemblance(page: PageLinks): void {
     const file = this.#findVersion(page)?.resembles;
     if (file === undefined || page.facts.movedFrom !== undefined || this.#pages.has(toPageId(file))) return;
-    page.source.advise(
+    page.source.warn(
       1,
       `This page resembles the deleted ${file}, but not enough to take over its URL, threads, and reviews.`,
       `If it's the same page, add "movedFrom: ${file.slice("pages/".length)}" to its front matter. If not, add "movedFrom: []".`,
@@ -167,7 +168,8 @@ export class PageIdentities {
           .flatMap((name) => departures.get(name) ?? [])
           .flatMap(({ lineage }) => (this.#currentIds.get(lineage) === id ? [] : lineage.origins.slice(0, 1)));
         const givenUp = (departuresByPage.get(id) ?? []).map((left) => left.id);
-        const { status, date } = page.facts;
+        const { status, date, movedFrom = [] } = page.facts;
+        const leftFiles = [...(departuresByPage.get(id) ?? []).map(({ file }) => file), ...movedFrom.map(toPageFile)];
         const { dir, source, hash } = page;
         return [
           id,
@@ -183,6 +185,7 @@ export class PageIdentities {
             status,
             date,
             formerIds: formerIds.get(id) ?? [],
+            formerFiles: leftFiles.filter((file) => this.#moves.get(toPageId(file)) === id),
             exclusiveIds: this.#listExclusiveIds(page, [id, ...(formerIds.get(id) ?? [])], givenUp),
             named: version?.namedIn.time,
           },
@@ -202,7 +205,7 @@ export class PageIdentities {
       if (to !== undefined) return [{ ...entry, practice: to }];
       const problem = `This entry is ignored, because it's about a deleted page that was also called "${practice}".`;
       warnings.push(
-        new Advisory(
+        new ContentError(
           entry,
           problem,
           `Remove it. If it's the same page, add "movedFrom: ${practice}" to its front matter.`,

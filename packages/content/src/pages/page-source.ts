@@ -2,7 +2,6 @@ import type { Nodes, RootContent } from "mdast";
 import { ContentError } from "../content-error.ts";
 import type { HtmlElement } from "../parse/markdown.ts";
 import { reuse } from "../reuse.ts";
-import { Advisory } from "./advisory.ts";
 import { indexWarnings } from "./warning-index.ts";
 
 const maxWarningsPerGroup = 3;
@@ -16,7 +15,7 @@ export function describeRest(places: readonly string[], count = places.length): 
 
 /** A recorded call to one of the warning methods, which `reuse` can replay. */
 type WarningCall =
-  | readonly ["warn" | "advise", [line: number, problem: string, hint: string]]
+  | readonly ["warn", [line: number, problem: string, hint: string]]
   | readonly ["warnGrouped", Parameters<PageSource["warnGrouped"]>];
 
 /** The page that's being read, and the problems found in it so far. */
@@ -41,17 +40,11 @@ export class PageSource {
     this.#warnings.push(new ContentError({ path: this.path, line }, problem, hint));
   }
 
-  advise(line: number, problem: string, hint: string): void {
-    this.#calls.push(["advise", [line, problem, hint]]);
-    this.#warnings.push(new Advisory({ path: this.path, line }, problem, hint));
-  }
-
   /** Reports a problem that a whole collection can have, once per page. After a few pages, one warning covers the rest. */
-  warnGrouped(line: number, problem: string, hint: string, { key = problem, isAdvisory = false } = {}): void {
-    this.#calls.push(["warnGrouped", [line, problem, hint, { key, isAdvisory }]]);
+  warnGrouped(line: number, problem: string, hint: string, key = problem): void {
+    this.#calls.push(["warnGrouped", [line, problem, hint, key]]);
     const { groups, grouped } = indexWarnings(this.#warnings);
-    const name = `${isAdvisory} ${key}`;
-    const last = groups.get(name);
+    const last = groups.get(key);
     if (last?.lastPath === this.path) return;
     const { path } = this;
     const fresh = { problem, first: { path, line }, others: [], otherCount: 0, position: this.#warnings.length };
@@ -63,9 +56,9 @@ export class PageSource {
             others: [...last.others, `${path}:${line}`].slice(0, maxNamedPlaces),
             otherCount: last.otherCount + 1,
           };
-    groups.set(name, { ...group, lastPath: path });
+    groups.set(key, { ...group, lastPath: path });
     const text = group.problem + describeRest(group.others, group.otherCount);
-    const warning = new (isAdvisory ? Advisory : ContentError)(group.first, text, hint);
+    const warning = new ContentError(group.first, text, hint);
     grouped.add(warning);
     this.#warnings[group.position] = warning;
   }
@@ -86,7 +79,7 @@ export class PageSource {
     if (this.#calls.length > start) return result;
     for (const [method, args] of calls) {
       if (method === "warnGrouped") this.warnGrouped(...args);
-      else this[method](...args);
+      else this.warn(...args);
     }
     return result;
   }

@@ -20,7 +20,7 @@ function removeEmptyComments(node: Nodes): void {
 function showIfUnparsed(node: RootContent, source: PageSource): RootContent {
   if (node.type !== "paragraph" || node.data?.isUnparsed !== true) return node;
   const problem = `This paragraph has over ${maxParagraphTokens.toLocaleString("en")} words and marks, so it's shown as it was typed.`;
-  source.advise(node.position!.start.line, problem, "Put it in a code block, or split it with blank lines.");
+  source.warn(node.position!.start.line, problem, "Put it in a code block, or split it with blank lines.");
   const value = node.children.map((child) => (child.type === "text" ? child.value : "\n")).join("");
   return { type: "code", lang: "text", value: value.replaceAll("<!---->", ""), position: node.position };
 }

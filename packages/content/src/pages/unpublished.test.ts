@@ -15,7 +15,6 @@ import {
   writeEdition,
 } from "../editions/edition.fixture.ts";
 import { getBaseQuotes } from "../editions/override.ts";
-import { failsStrict } from "./advisory.ts";
 
 useEdition();
 
@@ -124,7 +123,6 @@ it.each([
   expect([pages.map(({ id }) => id), files.size, drafts]).toEqual([["pages/a"], 0, []]);
   expect(warnings.map(String)).toEqual([expect.stringMatching(/remove that key.*draft: true/)]);
   expect(warnings.join()).not.toContain("hunter2");
-  expect(failsStrict(warnings, undefined)).toBe(true);
 });
 
 it.each<[Record<string, string>, string | undefined]>([

@@ -18,7 +18,7 @@ function warnOnce(
   hint: string,
 ): void {
   const [first, ...others] = files;
-  if (first !== undefined) toSource(first).advise(1, problem + describeRest(others), hint);
+  if (first !== undefined) toSource(first).warn(1, problem + describeRest(others), hint);
 }
 
 /** Call this once links are resolved, because a linked file is published. Files of one kind share a warning. */

@@ -1,6 +1,6 @@
 // Checks the edition that's given as the argument, and prints a `CheckReport` as JSON.
 import { formatWarning } from "@fieldbook/content";
-import { failsStrict, formatNotices } from "@fieldbook/content/browser";
+import { formatNotices } from "@fieldbook/content/browser";
 import { isUserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { listPageWarnings, readSiteBook } from "@fieldbook/site/static";
@@ -18,7 +18,7 @@ async function check(dir: string): Promise<CheckReport> {
     ...warnings.map((warning) => `${formatWarning(warning)}\n`),
     `${pluralize(own.length + book.pages.length, "page")}, ${pluralize(warnings.length, "warning")}.\n`,
   ].join("");
-  return { text, hasWarnings: warnings.length > 0, failsStrict: failsStrict(warnings, book.edition?.edition.company) };
+  return { text, hasWarnings: warnings.length > 0 };
 }
 
 try {

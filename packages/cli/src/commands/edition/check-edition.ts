@@ -8,7 +8,6 @@ export interface CheckReport {
   /** The notices, the warnings, and their count. */
   readonly text: string;
   readonly hasWarnings: boolean;
-  readonly failsStrict: boolean;
 }
 
 /** @throws UserError if the edition can't be built, or doesn't fit in memory */
@@ -17,11 +16,8 @@ export async function checkEdition(dir: string, isStrict: boolean, terminal: Ter
   const { stdout, stderr } = await withDelayedExit((signal) =>
     runWithBuilderMemory("check", [worker, dir], dir, { signal }),
   );
-  const { text, hasWarnings, failsStrict } = JSON.parse(stdout) as CheckReport;
+  const { text, hasWarnings } = JSON.parse(stdout) as CheckReport;
   if (stderr !== "") terminal.err(stderr);
   terminal.out(text);
-  if (!isStrict || !hasWarnings) return 0;
-  if (failsStrict) return 1;
-  terminal.out("These warnings only fail --strict if edition.yaml sets company.\n");
-  return 0;
+  return isStrict && hasWarnings ? 1 : 0;
 }

@@ -25,16 +25,13 @@ course: { why: Ours., units: [{ id: failure, steps: [{ chapter: operate/plan }] 
   });
 });
 
-it.each([
-  ["", 0],
-  ["company: Acme", 1],
-])("with %j, exits from --strict with %i for leftover markup", { timeout: 120_000 }, async (setting, code) => {
+it("fails --strict on leftover markup, in an edition with no company", { timeout: 120_000 }, async () => {
   mkdirSync(join(dir, "markup/pages"), { recursive: true });
   writeTempFile("markup/pages/a.md", "See [[Failover]].\n");
-  writeTempFile("markup/edition.yaml", `title: Ours\nowner: Us\nbase: fieldbook\n${setting}\n`);
+  writeTempFile("markup/edition.yaml", "title: Ours\nowner: Us\nbase: fieldbook\n");
   const result = await runFieldbook("edition", "check", join(dir, "markup"), "--strict");
   expect(result.out).toContain("1 page, 1 warning.");
-  expect(result.code).toBe(code);
+  expect(result.code).toBe(1);
 });
 
 function editSample(name: string, from: RegExp, to: string): string {

@@ -5,7 +5,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
 import { formatWarning } from "@fieldbook/content";
-import { failsStrict, formatNotices, useResultStore } from "@fieldbook/content/browser";
+import { formatNotices, useResultStore } from "@fieldbook/content/browser";
 import { isUserError, UserError } from "@fieldbook/kernel";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -41,8 +41,7 @@ try {
   const warnings = listPageWarnings(book);
   process.stderr.write(formatNotices(book.edition));
   for (const warning of warnings) process.stderr.write(`${formatWarning(warning)}\n`);
-  if (values.strict === true && failsStrict(warnings, book.edition?.edition.company))
-    throw new UserError("With --strict, a warning fails the build.");
+  if (values.strict === true && warnings.length > 0) throw new UserError("With --strict, a warning fails the build.");
   const notice = explainMissingPreviews();
   if (notice !== undefined) process.stderr.write(`${notice}\n`);
   const content = prepareContent(book);
