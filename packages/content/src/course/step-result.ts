@@ -5,6 +5,8 @@ import { findLaterPass, isPassDay, undatedPass } from "./passes.ts";
 export interface StepKeys {
   /** Holds "done" or "open". A rehearsal has none, because only a pass completes it. */
   readonly mark?: string | undefined;
+  /** The marks for a page's other names. The first one that's stored counts if `mark` isn't. */
+  readonly otherMarks?: readonly string[] | undefined;
   /** Exists once an exercise is solved or a drill is played. Its value can be a score, so it's never shown. */
   readonly record?: string | undefined;
   /** One for each ID that a rehearsal's incident has had. */
@@ -37,9 +39,13 @@ function readPasses(prefixes: readonly string[], work: StoredWork): StepResult |
 }
 
 /** Returns `undefined` if the step isn't done. A reader's own mark overrides a record. */
-export function readStepResult({ mark, record, passPrefixes }: StepKeys, work: StoredWork): StepResult | undefined {
+export function readStepResult(keys: StepKeys, work: StoredWork): StepResult | undefined {
+  const { mark, otherMarks = [], record, passPrefixes } = keys;
   if (passPrefixes !== undefined) return readPasses(passPrefixes, work);
-  const marked = mark === undefined ? undefined : work.get(mark);
+  const marked = [mark ?? [], otherMarks]
+    .flat()
+    .flatMap((key) => work.get(key) ?? [])
+    .at(0);
   if (marked !== undefined && marked !== "done") return undefined;
   if (record !== undefined && work.get(record) !== undefined) return { state: "recorded" };
   return marked === undefined ? undefined : { state: "checked" };

@@ -12,6 +12,7 @@ const stepSchema = v.object({
   title: v.string(),
   keys: v.object({
     mark: v.optional(v.string()),
+    otherMarks: v.optional(v.array(v.string())),
     record: v.optional(v.string()),
     passPrefixes: v.optional(v.array(v.string())),
   }),

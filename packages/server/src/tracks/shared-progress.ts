@@ -27,7 +27,9 @@ export async function readSharedProgress(
   leadId: string,
 ): Promise<readonly LearnerProgress[] | undefined> {
   if (!(await isLead(store, track, leadId))) return undefined;
-  const keys = track.steps.flatMap(({ keys: { mark, record } }) => [mark ?? [], record ?? []].flat());
+  const keys = track.steps.flatMap(({ keys: { mark, otherMarks = [], record } }) =>
+    [mark ?? [], otherMarks, record ?? []].flat(),
+  );
   const prefixes = track.steps.flatMap(({ keys: { passPrefixes = [] } }) => passPrefixes);
   const shares = toShareDatabase(store.db)
     .selectFrom("track_share")

@@ -34,7 +34,7 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
   mkdirSync(join(dir, "pages"));
   writeFileSync(join(dir, "edition.yaml"), JSON.stringify(plan));
   writeFileSync(join(dir, "pages/Fail Over.md"), "# Fail over\n\nPromote the standby.\n");
-  writeFileSync(join(dir, "pages/shadow.md"), "# Shadow a shift\n\nAsk for one.\n");
+  writeFileSync(join(dir, "pages/Old Shift.md"), "# Shadow a shift\n\nAsk for one.\n");
   writeFileSync(join(dir, "pages/locked.md"), "# Locked\n\n## Alert\n\nDown.\n\n```sh fault\ntrue\n```\n");
   writeFileSync(join(dir, "pages/disk.md"), "# Full disk\n\n## Alert\n\nNo space.\n\n```sh fault\necho fill\n```\n");
   git("init", "-b", "main");
@@ -42,6 +42,7 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
   git("commit", "-m", "Start");
   git("mv", "pages/locked.md", "pages/locked table.md");
   git("mv", "pages/disk.md", "pages/full disk.md");
+  git("mv", "pages/Old Shift.md", "pages/shadow.md");
   git("commit", "-m", "Rename");
   writeFileSync(join(dir, "pages/disk.md"), "# Slow disk\n\n## Alert\n\nSlow.\n\n```sh fault\necho stall\n```\n");
   git("add", ".");
@@ -51,8 +52,14 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
   const [onCall, ...others] = listPublishedTracks(course);
   expect([onCall!.leads, others.map(({ id }) => id)]).toEqual([["lead@example.org"], ["start"]]);
   expect(onCall!.steps.map(({ label, keys }) => [label, keys])).toEqual([
-    ["Our page", { mark: "fieldbook-step:page:Fail Over.md" }],
-    ["Our page", { mark: "fieldbook-step:page:shadow" }],
+    ["Our page", { mark: "fieldbook-step:page:Fail Over.md", otherMarks: ["fieldbook-step:page:Fail Over"] }],
+    [
+      "Our page",
+      {
+        mark: "fieldbook-step:page:shadow",
+        otherMarks: ["Old Shift", "Old Shift.md", "old-shift"].map((name) => `fieldbook-step:page:${name}`),
+      },
+    ],
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/locked-table:", "fieldbook-pass:pages/locked:"] }],
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/disk~2:"] }],
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/full-disk:", "fieldbook-pass:pages/disk:"] }],

@@ -6,7 +6,7 @@ import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import { getTrackUrl } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
-import { toRehearsalKey } from "../../features/course/progress.ts";
+import { toPageKey, toRehearsalKey } from "../../features/course/progress.ts";
 import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
 import type { Step, TrackRehearsal } from "./step.ts";
 
@@ -39,19 +39,28 @@ function groupNamesByPage(
   return Map.groupBy(names, (name) => findPageId(name, records));
 }
 
+/** Lists the ways that a track may have spelled a page's former names: as a path, a file name, or a URL's path. */
+function listFormerNames({ records }: EditionBook, id: string): readonly string[] {
+  const { formerFiles = [], formerIds = [] } = records?.get(id) ?? {};
+  const paths = [...formerFiles.flatMap((file) => [file.replace(/\.\w+$/u, ""), file]), ...formerIds];
+  return paths.map((path) => path.replace(/^pages\//u, ""));
+}
+
 /**
  * Returns a step for each ordinary page, by the keys that tracks can use for it. Its check mark is stored under the name
- * that the start track uses, or else the first track that lists it, so that all tracks share one.
+ * that the start track uses, or else the first track that lists it, so that all tracks share one. A mark under one of
+ * its other names counts too.
  */
 export function listPageSteps(edition: EditionBook, estimateMinutes: (page: Chapter) => number): Map<string, Step> {
   const namesById = groupNamesByPage(edition, "page");
   return new Map(
     edition.pages.flatMap((page) => {
       const { id, title, subtitle } = page;
-      const keys = (namesById.get(id) ?? [id]).map((name) => toStepKey("page", name));
+      const names = namesById.get(id) ?? [id];
+      const key = toPageKey([...new Set([...names, ...listFormerNames(edition, id)])]);
       const minutes = estimateMinutes(page);
-      const step: Step = { kind: "page", id, key: keys[0]!, title, url: chapterUrl(id), minutes, blurb: subtitle };
-      return keys.map((key) => [key, step] as const);
+      const step: Step = { kind: "page", id, key, title, url: chapterUrl(id), minutes, blurb: subtitle };
+      return names.map((name) => [toStepKey("page", name), step] as const);
     }),
   );
 }

@@ -7,8 +7,14 @@ import { getCardSolvedKey } from "../stage/card-link.ts";
 import { deleteItem, listStoredKeys, storeItem, loadItem, storedEvent } from "../../shared/storage.ts";
 import type { ResumeStep } from "./resume-data.ts";
 
+/** No path contains this. */
+const nameSeparator = "//";
+
+/** Returns a page step's key. It lists the page's other names too, so that a check mark survives a rename. */
+export const toPageKey = (names: readonly string[]): string => names.map((name) => `page:${name}`).join(nameSeparator);
+
 /** Holds "done" or "open". It overrides what the step's own records imply. */
-export const getMarkKey = (step: string): string => `fieldbook-step:${step}`;
+export const getMarkKey = (step: string): string => `fieldbook-step:${step.split(nameSeparator, 1)[0]!}`;
 
 /** Holds the step where Continue starts looking: the last chapter that was finished, or a lesson that was read since. */
 export const lastChapterKey = "fieldbook-last-chapter";
@@ -32,6 +38,8 @@ export function getStepKeys(step: string): StepKeys {
   if (step.startsWith(rehearsalKind))
     return { passPrefixes: step.slice(rehearsalKind.length).split(",").map(getPassPrefix) };
   const match = recordPrefixes.find(([kind]) => step.startsWith(kind));
+  if (step.includes(nameSeparator))
+    return { mark: getMarkKey(step), otherMarks: step.split(nameSeparator).slice(1).map(getMarkKey) };
   return { mark: getMarkKey(step), record: match && match[1] + step.slice(match[0].length) };
 }
 
