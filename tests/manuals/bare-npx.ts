@@ -14,8 +14,8 @@ export const findBareNpx = (text: string): readonly string[] =>
       .match(npxCommand) ?? []
   ).filter((command) => !command.startsWith("npx --no-install "));
 
-/** Text from earlier releases: the changelog's entries, and the handbook's text that an edition has pinned. */
-const releasedText = /(?:^|\/)(?:CHANGELOG\.md|changelog\.json|changelog\/index\.html|base\/[0-9a-f]{12}\.txt)$/;
+/** The handbook's text that an edition has pinned, which can be from an earlier release. */
+const releasedText = /(?:^|\/)base\/[0-9a-f]{12}\.txt$/;
 
 /** Lists the files that have such a command. Their paths are relative to `dir`. */
 export const listFilesWithBareNpx = (dir: string, files: readonly string[]): readonly string[] =>
