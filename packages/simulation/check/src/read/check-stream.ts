@@ -8,10 +8,12 @@ import { recordResultsHint } from "../verdicts/coverage.ts";
 import { grouped } from "../verdict.ts";
 import type { SearchOptions } from "../verdict.ts";
 import type { HistoryEvent } from "./event.ts";
+import { FileOrder } from "./event-order.ts";
 import { requireOperation, parseName, splitKey } from "./fields.ts";
 import { Processes } from "./processes.ts";
 import { readEdn } from "./read-edn.ts";
 import { readJson } from "./read-json.ts";
+import { Timestamps } from "./timestamp.ts";
 
 export interface StreamOptions {
   /** The registers' initial value. Default: null. */
@@ -80,6 +82,7 @@ class LineReader {
   readonly #registers: RegisterStream;
   readonly #model: typeof register;
   readonly #processes = new Processes();
+  readonly #order = new FileOrder(new Timestamps());
   #lines = 0;
   message: string | undefined;
   hasResults = false;
@@ -114,14 +117,16 @@ class LineReader {
     for (let pos = text.indexOf("\n"); pos >= 0; pos = text.indexOf("\n", pos + 1)) this.#lines += 1;
   }
 
-  #handleEvent(
-    { process: name, type, f, key: explicitKey, value: rawValue }: HistoryEvent,
-    location: TextLocation,
-  ): void {
+  #handleEvent(event: HistoryEvent, location: TextLocation): void {
+    const { process: name, type, f, key: explicitKey, value: rawValue } = event;
     if (this.message !== undefined) return;
     const kind = type === undefined ? undefined : parseName(type)?.toLowerCase();
     const process = this.#processes.resolveNumber(name, kind === "invoke", location);
     if (process === undefined) return;
+    this.#order.record(process, event, location);
+    if (!this.#order.isChronological)
+      throw new HistoryError("this event is out of order. Sort the stream by index or time", location);
+    this.#order.assertSortable();
     if (kind === undefined || !types.includes(kind)) {
       throw new HistoryError("an event's type must be invoke, ok, fail, or info", location);
     }

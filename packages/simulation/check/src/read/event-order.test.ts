@@ -79,17 +79,25 @@ test("the index takes precedence over the time, with a warning", () => {
   ]);
 });
 
-test("file order is used if a process's clock goes backward", () => {
+test("the order is unknown if a process's clock goes backward", () => {
   const text = write([
     [0, "invoke", "write", 1, { time: 100 }],
     [0, "ok", "write", 1, { time: 50 }],
     [1, "invoke", "read", null, { time: 60 }],
     [1, "ok", "read", 1, { time: 70 }],
   ]);
-  expect(getVerdict(text)).toBe("holds");
-  expect(readHistory(text, { model: "register" }).warnings).toEqual([
-    "Line 2: this process's clock goes backward, so events were read in file order.",
+  expect(() => getVerdict(text)).toThrow("Line 2: this process's clock goes backward");
+});
+
+test.each(["time", "index"])("one missing %s doesn't hide a stale read in concatenated logs", (field) => {
+  const text = write([
+    [1, "invoke", "read", null, { [field]: 300 }],
+    [1, "ok", "read", null, { [field]: 400 }],
+    [0, "invoke", "write", 1],
+    [0, "ok", "write", 1, { [field]: 200 }],
   ]);
+  expect(() => getVerdict(text)).toThrow(`Line 3: this event has no valid ${field}`);
+  expect(getVerdict(text.replaceAll(/,"(time|index)":\d+/g, ""))).toBe("holds");
 });
 
 test("events with equal times are flagged and can be treated as overlapping", () => {

@@ -33,6 +33,9 @@ export class FileOrder {
   #latestIndex = -1;
   #latest: { readonly timestamp: Timestamp; readonly process: number; readonly isReturn: boolean } | undefined;
   #indexAscends = true;
+  /** The first event that has no index, and the first that has no valid time. */
+  #firstUnindexed: TextLocation | undefined;
+  #firstUntimed: TextLocation | undefined;
   #timeAscends = true;
   /** The first location where time goes backward. */
   #firstBackwardStep: TextLocation | undefined;
@@ -50,6 +53,8 @@ export class FileOrder {
     const timestamp = this.#timestamps.find(event.time, location);
     this.#events += 1;
     if ((event.time ?? -1) !== -1) this.#withTimeField += 1;
+    if (index === undefined) this.#firstUnindexed ??= location;
+    if (timestamp === undefined) this.#firstUntimed ??= location;
     if (index !== undefined) {
       this.#indexed += 1;
       if (index <= this.#latestIndex) this.#indexAscends = false;
@@ -93,6 +98,17 @@ export class FileOrder {
     return this.#hasEqualTimes && this.#timeAdvances && !this.isIndexed && this.isTimed;
   }
 
+  /** @throws HistoryError if some events' times or indexes contradict the file order, and the rest can't be sorted. */
+  assertSortable(): void {
+    if (this.isIndexed || this.isTimed || (this.#timeAscends && this.#indexAscends)) return;
+    const [field, location] = this.#timeAscends ? ["index", this.#firstUnindexed] : ["time", this.#firstUntimed];
+    throw new HistoryError(
+      `this event has no valid ${field}, so the events can't be sorted, and the others are out of order. ` +
+        `Add its ${field}, or remove that field from every event if the lines are in order`,
+      location,
+    );
+  }
+
   get warnings(): readonly string[] {
     if (!this.isIndexed && !this.isTimed && this.#indexed + this.#withTimeField > 0) {
       return ["Not every event has a valid index or time, so both were ignored and events were read in file order."];
@@ -112,7 +128,7 @@ export interface OrderedEvents {
   /** Events with the same position may have happened in any order. Undefined if there are no ties. */
   readonly positions: readonly number[] | undefined;
   /** The sort key. */
-  readonly by: "index" | "time" | "line";
+  readonly by: "index" | "time";
   readonly warnings: readonly string[];
 }
 
@@ -121,7 +137,7 @@ export interface OrderedEvents {
  * prefer another order to the file's.
  *
  * @param pairsUp Whether invocations and completions pair up in file order.
- * @throws HistoryError if indexes repeat and there are no timestamps.
+ * @throws HistoryError if indexes repeat and there are no timestamps, or if a process's clock goes backward.
  */
 export function sortEvents(events: readonly ClientEvent[], pairsUp: boolean): OrderedEvents | undefined {
   const isTimed = events.every(({ timestamp }) => timestamp !== undefined);
@@ -150,8 +166,12 @@ function sortByTime(events: readonly ClientEvent[], pairsUp: boolean): OrderedEv
   );
   const jump = pairsUp && !descends ? findClockRollback(events) : undefined;
   if (jump !== undefined) {
-    const warning = `Line ${jump.line}: this process's clock goes backward, so events were read in file order.`;
-    return { events, positions: undefined, by: "line", warnings: [warning] };
+    // The file could be one log with a clock step, or several logs in a row, and those need different orders.
+    throw new HistoryError(
+      "this process's clock goes backward, so the order of events is unknown. " +
+        "Record times from a monotonic clock, or remove the times if the lines are in order",
+      jump,
+    );
   }
   // Some tools export logs newest first.
   const oldestFirst = descends ? events.toReversed() : events;

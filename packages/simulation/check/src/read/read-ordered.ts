@@ -95,6 +95,7 @@ class HistoryReader {
     const events = new EventCollector(this.#model, this.#skip);
     const { operations, processes } = this.#read((event) => events.add(event));
     if (operations.size > 0) return this.#finish(processes, operations.finish(), []);
+    this.#order.assertSortable();
     const { history, warnings } = events.finish();
     const recorded = this.#finish(processes, { history, lines: events.lines }, [...this.#order.warnings, ...warnings]);
     return this.#order.hasEqualTimes ? { ...recorded, hasEqualTimes: true } : recorded;

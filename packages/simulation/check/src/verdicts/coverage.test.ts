@@ -20,6 +20,8 @@ const unknownCases: readonly (readonly [name: string, text: string, says: string
     operation("write", "1", "", "fail") + operation("read", "nil", "", "info"),
     "no operation succeeded",
   ],
+  ["every read timed out", write + operation("read", "nil", "", "info"), "No read succeeded"],
+  ["transactions only write", operation("txn", "[[:append 1 1]]"), "No read succeeded"],
   ["every transaction failed", operation("txn", "[[:append 1 1]]", "", "fail"), "no operation succeeded"],
   ["the results are in another field", write + operation("read", "nil", ":result 2"), "No read has a result"],
   [
@@ -45,26 +47,25 @@ it.for(unknownCases)("has no verdict if %s", ([, text, message, question]) => {
 });
 
 const warningCases: readonly (readonly [text: string, warning: string, question?: Question])[] = [
-  [write, "No read succeeded"],
   [write + operation("read", "nil", ":value 1, :node n1, :stale? true"), "Ignored fields: node, stale?."],
   [
-    '{"process": 0, "f": "write", "input": 1, "called": 1, "returned": 2, "status": "timeout"}',
+    '{"process": 0, "f": "read", "output": null, "called": 1, "returned": 2, "status": "timeout"}',
     "Ignored fields: status.",
   ],
   [
-    '{"meta": 1, "ops": [{"process": 0, "f": "write", "input": 1, "called": 1, "returned": 2}]}',
+    '{"meta": 1, "ops": [{"process": 0, "f": "read", "output": null, "called": 1, "returned": 2}]}',
     "Ignored fields: meta.",
   ],
   [
-    '{"ClientId": 0, "Input": {"op": "put", "key": "a", "value": "1", "version": 3}, "Call": 1, "Return": 2}',
+    '{"ClientId": 0, "Input": {"op": "get", "key": "a", "version": 3}, "Call": 1, "Output": {"value": ""}, "Return": 2}',
     "Ignored fields: input.version.",
   ],
   [operation("add", "1", ":value 7") + read("1"), "Skipped results of add, which the model doesn't check: 1."],
   [operation("acquire", "nil", ":value false"), "Skipped results of acquire, which the model doesn't check: 1."],
   [write + operation("read", "nil", ':value 1, :time "noon"'), "Not every event has a valid index or time"],
-  [operation("txn", "[[:append 1 1]]"), "Ignored --initial", { initial: 0 }],
+  [operation("txn", "[[:append 1 1] [:r 1 [1]]]"), "Ignored --initial", { initial: 0 }],
   [
-    operation("put", "[:a 1]") + operation("put", "[:b 2]"),
+    operation("put", "[:a 1]") + operation("put", "[:b 2]") + operation("get", "[:a nil]", ":value [:a 1]"),
     "the order of writes to different keys",
     { consistency: "monotonic-writes" },
   ],
@@ -104,5 +105,12 @@ it("doesn't pass a stream that has no reads or has unmatched events", async () =
   const unmatched = "{:process 1, :type :ok, :f :read, :value 9}";
   await expect(checkRegisterStream([write, unmatched])).rejects.toThrow(
     "Line 3: process 1 completes an operation it never invoked",
+  );
+});
+
+it("doesn't pass a stream whose times show that it's out of order", async () => {
+  const at = (time: number, text: string): string => text.replaceAll(":process 0,", `:process 0, :time ${time},`);
+  await expect(checkRegisterStream([at(2, read("nil")), at(1, write)])).rejects.toThrow(
+    "Line 3: this event is out of order",
   );
 });

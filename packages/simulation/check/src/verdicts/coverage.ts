@@ -29,7 +29,7 @@ const blindWrites = new Set([
 export const recordResultsHint =
   'Put the result in "value", or in "output" if each record is a whole operation. Record null if there was no value, and "info" if the result is unknown.';
 
-const noReads = "No read succeeded, so there are no results to compare with the writes.";
+const noReads = "No read succeeded, so there are no results to compare with the writes. End the test with a read.";
 
 function isBlindOrUnsuccessful(operation: Operation): boolean {
   const { f, outcome } = operation;
@@ -39,8 +39,12 @@ function isBlindOrUnsuccessful(operation: Operation): boolean {
 
 const hasNoResult = ({ output }: Operation): boolean => output === undefined;
 
-/** Finds operations that any system would pass, so that they aren't silently counted as checked. */
-export function computeCoverage(history: History): Coverage {
+/**
+ * Finds operations that any system would pass, so that they aren't silently counted as checked.
+ *
+ * @param isCustomModel Whether the user wrote the model, in which case a `write` or an `add` may check its result.
+ */
+export function computeCoverage(history: History, isCustomModel: boolean): Coverage {
   if (history.length === 0)
     return { warnings: [], vacuousReason: "Nothing to check: the history has no client operations." };
   if (!history.some(({ outcome }) => outcome === "ok")) {
@@ -48,7 +52,8 @@ export function computeCoverage(history: History): Coverage {
   }
   const successfulQueries = history.filter(({ f, outcome }) => outcome === "ok" && queries.has(f));
   const missingResults = successfulQueries.filter(hasNoResult);
-  if (missingResults.length === 0) return { warnings: history.every(isBlindOrUnsuccessful) ? [noReads] : [] };
+  if (!isCustomModel && history.every(isBlindOrUnsuccessful)) return { warnings: [], vacuousReason: noReads };
+  if (missingResults.length === 0) return { warnings: [] };
   const names = [...new Set(missingResults.map(({ f }) => f))].join(" or ");
   const warnings = [
     `Not checked: ${grouped(missingResults.length)} successful ${names} ${missingResults.length === 1 ? "operation" : "operations"} with no result.`,

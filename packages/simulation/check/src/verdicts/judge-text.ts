@@ -162,8 +162,10 @@ const withWarnings = (outcome: HistoryVerdict, warnings: readonly string[] = [])
 /** Warns about operations that couldn't affect the verdict and turns a meaningless pass into "unknown." */
 function withCoverage(outcome: HistoryVerdict): HistoryVerdict {
   const { recorded: parsedHistory, verdict, transactions } = outcome;
-  const { warnings, vacuousReason = parsedHistory.whyInconclusive } = computeCoverage(parsedHistory.history);
-  const warned = withWarnings(outcome, warnings);
+  const isCustomModel = !modelNames.some((name) => name === outcome.model);
+  const coverage = computeCoverage(parsedHistory.history, isCustomModel);
+  const vacuousReason = parsedHistory.whyInconclusive ?? coverage.vacuousReason;
+  const warned = withWarnings(outcome, coverage.warnings);
   if (vacuousReason === undefined || verdict.verdict !== "holds") return warned;
   return {
     ...warned,
