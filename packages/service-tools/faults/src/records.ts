@@ -37,6 +37,8 @@ export interface CallRecord {
   closedAt?: number;
   /** A hash of the idempotency key. */
   key?: string;
+  /** Whether the key is a field such as `request_id` or `client_token`, which may be a trace ID or a credential. */
+  isKeyGuessed?: boolean;
   /** The `User-Agent` header, or `h2` for a TCP write that opens an HTTP/2 connection. */
   readonly agent?: string;
 }

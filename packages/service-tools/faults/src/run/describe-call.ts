@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import { findIdempotencyKey } from "@fieldbook/processes/traffic";
+import type { CallRecord } from "../records.ts";
 
 /** Returns whether a path segment looks like an ID or a token, rather than a word or a version such as v2. */
 const isId = (segment: string): boolean =>
@@ -21,17 +22,19 @@ export function formatCallName(method: string, url: string): string {
 export const maxKeyOffset = 100_000;
 
 /**
- * Returns a hash of the call's idempotency key, from a header, the query, or the body.
+ * Finds the call's idempotency key, in a header, the query, or the body.
  *
  * @param keyName The only header or field to look for, made of letters, digits, hyphens, and underscores.
  */
-export function hashIdempotencyKey(
+export function describeKey(
   headers: IncomingHttpHeaders,
   url: string,
   body: Buffer,
   keyName?: string,
-): string | undefined {
+): Pick<CallRecord, "key" | "isKeyGuessed"> {
   const text = `${url} ${body.toString("latin1", 0, maxKeyOffset)}`;
-  const key = findIdempotencyKey(headers, text, { keyName, acceptsLikelyNames: true });
-  return key === undefined ? undefined : createHash("sha256").update(key).digest("base64");
+  const certain = findIdempotencyKey(headers, text, { keyName });
+  const key = certain ?? findIdempotencyKey(headers, text, { keyName, acceptsLikelyNames: true });
+  if (key === undefined) return {};
+  return { key: createHash("sha256").update(key).digest("base64"), isKeyGuessed: certain === undefined };
 }

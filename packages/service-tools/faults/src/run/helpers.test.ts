@@ -2,7 +2,7 @@ import type { TcpSocket } from "@fieldbook/processes";
 import { relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";
-import { hashIdempotencyKey, formatCallName } from "./describe-call.ts";
+import { describeKey, formatCallName } from "./describe-call.ts";
 import { findEdges } from "./discover.ts";
 import { assertNoLocalConnection, assertNoOutsideConnection, findListener, warnIfExposed } from "./guards.ts";
 import { findLauncher, planLaunch } from "./launch.ts";
@@ -81,18 +81,18 @@ it("leaves queries, IDs, and tokens out of call names", () => {
 it("finds an idempotency key in a header, query, or body", () => {
   const emptyBody = Buffer.alloc(0);
   const keys = [
-    hashIdempotencyKey({ "x-idempotency-key": "k1" }, "/", emptyBody),
-    hashIdempotencyKey({}, "/?idempotency_key=k1", emptyBody),
-    hashIdempotencyKey({}, "/", Buffer.from('{"ClientToken": "k1"}')),
-    hashIdempotencyKey({}, "/", Buffer.from('{"requestId": "trace", "idempotency-key": "k1"}')),
-    hashIdempotencyKey({}, "/", Buffer.from('{"merge_request_id": 3, "requestId": "k1"}')),
-    hashIdempotencyKey({}, "/?request_id=k1", emptyBody),
-    hashIdempotencyKey({ "x-order": "k1" }, "/", emptyBody, "X-Order"),
-    hashIdempotencyKey({ "idempotency-key": "k2" }, "/", Buffer.from("my_order=k3&order=k1"), "order"),
-  ];
+    describeKey({ "x-idempotency-key": "k1" }, "/", emptyBody),
+    describeKey({}, "/?idempotency_key=k1", emptyBody),
+    describeKey({}, "/", Buffer.from('{"ClientToken": "k1"}')),
+    describeKey({}, "/", Buffer.from('{"requestId": "trace", "idempotency-key": "k1"}')),
+    describeKey({}, "/", Buffer.from('{"merge_request_id": 3, "requestId": "k1"}')),
+    describeKey({}, "/?request_id=k1", emptyBody),
+    describeKey({ "x-order": "k1" }, "/", emptyBody, "X-Order"),
+    describeKey({ "idempotency-key": "k2" }, "/", Buffer.from("my_order=k3&order=k1"), "order"),
+  ].map(({ key }) => key);
   expect([new Set(keys).size, keys[0]?.length]).toEqual([1, 44]);
-  expect(hashIdempotencyKey({}, "/", Buffer.from('{"idempotencyKey":null}'))).toBeUndefined();
-  expect(hashIdempotencyKey({ "x-request-id": "trace" }, "/", emptyBody)).toBeUndefined();
+  expect(describeKey({}, "/", Buffer.from('{"idempotencyKey":null}'))).toEqual({});
+  expect(describeKey({ "x-request-id": "trace" }, "/", emptyBody)).toEqual({});
 });
 
 it("escapes captured values for their context", () => {

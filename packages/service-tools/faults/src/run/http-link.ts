@@ -10,7 +10,7 @@ import type { Dependency, Stub } from "../config/config.ts";
 import { matchesRoute } from "../config/config.ts";
 import type { CallRecord } from "../records.ts";
 import { byteInterval } from "../verdicts/timeouts.ts";
-import { hashIdempotencyKey, formatCallName, maxKeyOffset, stripQuery } from "./describe-call.ts";
+import { describeKey, formatCallName, maxKeyOffset, stripQuery } from "./describe-call.ts";
 import { negotiatesHttp2, serveHttp2 } from "./http2.ts";
 import type { Action, InjectedError, Link } from "./link.ts";
 import { endCall, passThrough } from "./link.ts";
@@ -38,7 +38,9 @@ function tapBody({ request, input }: InboundCall, call: CallRecord, keyName: str
     if (size < maxKeyOffset) chunks.push(chunk);
     size += chunk.length;
   });
-  input.on("end", () => (call.key = hashIdempotencyKey(request.headers, request.url!, Buffer.concat(chunks), keyName)));
+  input.on("end", () =>
+    Object.assign(call, describeKey(request.headers, request.url!, Buffer.concat(chunks), keyName)),
+  );
   return input.pipe(new PassThrough());
 }
 
@@ -211,7 +213,7 @@ export class HttpLink implements Link {
       isHttp2,
       start: performance.now(),
       outcome: "open",
-      key: hashIdempotencyKey(headers, url!, Buffer.alloc(0), idempotencyKey),
+      ...describeKey(headers, url!, Buffer.alloc(0), idempotencyKey),
       agent: headers["user-agent"],
     };
     this.calls.push(call);

@@ -14,6 +14,12 @@ export function checkDuplicates(check: CheckName, when: string, calls: readonly 
   const facts = { attempts: calls.length, key } as const;
   if (calls.length === 1) return { check, result: "passed", summary: `${when}, the call isn't sent again.`, facts };
   const sent = `${when}, the call is sent ${calls.length} times`;
+  if (key === "same" && calls.some(({ isKeyGuessed }) => isKeyGuessed === true)) {
+    const summary = `${sent} with the same request ID or client token, which may not be an idempotency key.`;
+    const hint =
+      "If the dependency deduplicates on that field, set its idempotencyKey to the field's name. If not, send an Idempotency-Key.";
+    return { check, result: "unknown", summary, hint, facts: { attempts: calls.length } };
+  }
   if (key === "same") return { check, result: "passed", summary: `${sent} with the same idempotency key.`, facts };
   return { check, result: "failed", summary: `${sent} ${keyPhrases[key]}, so it may take effect twice.`, facts };
 }
