@@ -4,7 +4,7 @@ import * as faults from "@fieldbook/faults";
 import { toExitCode } from "@fieldbook/kernel/verdict";
 import { findSettings, Redactor } from "@fieldbook/probe";
 import type { Command } from "commander";
-import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import type { ExitStatus } from "../../command-line.ts";
@@ -12,6 +12,7 @@ import { readTextFile, writeFile } from "../../files.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { canRedraw, createProgressLine, UserError } from "../../terminal.ts";
+import { addChecksum, prepareOutputDir } from "./output-dir.ts";
 
 interface FaultsOptions extends ConfigFlags {
   readonly only?: string;
@@ -109,21 +110,6 @@ function parseOnly(text: string): ExperimentName[] {
   });
 }
 
-function prepareDir(dir: string): void {
-  try {
-    mkdirSync(dir, { recursive: true });
-    accessSync(dir, constants.W_OK);
-  } catch (error) {
-    throw new UserError(`--output: Can't write to ${dir} (${(error as Error).message}). Choose another directory.`);
-  }
-  // People give their own service graphs this name too.
-  const graph = join(dir, "graph.yaml");
-  if (existsSync(graph) && !readTextFile(graph).includes("fieldbook faults measured"))
-    throw new UserError(
-      `--output would overwrite ${graph}, which this command didn't write. Choose another directory.`,
-    );
-}
-
 async function run(config: Config, options: FaultsOptions, terminal: Terminal): Promise<0 | 1 | 2> {
   const { json, markdown, junit, against, output: out } = options;
   if ([json, markdown, junit].filter(Boolean).length > 1)
@@ -133,7 +119,7 @@ async function run(config: Config, options: FaultsOptions, terminal: Terminal): 
   const instances =
     options.instances === undefined ? defaultInstances : parseInteger("--instances", options.instances, 1, 40);
   const baseline = against === undefined ? undefined : faults.readBaseline(readTextFile(against), against);
-  if (out !== undefined) prepareDir(out);
+  if (out !== undefined) prepareOutputDir(out);
   const line = createProgressLine(terminal);
   let lastProgress = "";
   const onProgress = (text: string): void => {
@@ -159,13 +145,15 @@ async function run(config: Config, options: FaultsOptions, terminal: Terminal): 
 
 /** Writes the output files and returns their names. */
 function writeFiles(dir: string, report: Report, config: Config): string[] {
+  // A run takes minutes, so the user may have edited a file since it began.
+  prepareOutputDir(dir);
   const graph = faults.formatGraph(report, faults.getCallerTimeout(config));
   const evidence = join(dir, "faults.jsonl");
   const files = {
     "report.html": faults.formatHtml(report, graph),
     "findings.json": faults.formatJson(report),
     "junit.xml": faults.formatJunit(report),
-    ...(graph !== undefined && { "graph.yaml": graph }),
+    ...(graph !== undefined && { "graph.yaml": addChecksum(graph) }),
     "faults.jsonl": faults.formatEvidence(report, config, existsSync(evidence) ? readTextFile(evidence) : ""),
   };
   for (const [name, content] of Object.entries(files)) writeFile(join(dir, name), content, true);
