@@ -1,6 +1,6 @@
 import { formatJunitXml } from "@fieldbook/kernel/printable";
 import { describeQuickRun } from "./left-out.ts";
-import { formatFinding, listSkips, listWarnings } from "./report.ts";
+import { describeBroadKeys, formatFinding, listSkips } from "./report.ts";
 import type { Report } from "./report.ts";
 
 type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped", text?: string];
@@ -20,7 +20,7 @@ export function formatJunit(report: Report): string {
     }),
     ...listSkips(report).map((note): TestCase => [note.split(": ", 1)[0]!, "skipped", note]),
     ...describeQuickRun(report).map((note): TestCase => ["--quick", "skipped", note]),
-    ...listWarnings(report).map((warning): TestCase => ["accepted keys", "skipped", warning]),
+    ...describeBroadKeys(report).map((text): TestCase => ["accepted keys", "error", text]),
     ...unknown.map((reason): TestCase => ["setup", "error", `No verdict: ${reason}`]),
   ];
   const count = (wanted: string): number => cases.filter(([, element]) => element === wanted).length;

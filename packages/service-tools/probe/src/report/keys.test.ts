@@ -162,11 +162,15 @@ it("accepts fewer columns than a key names, but never more, and never a failure 
   expect(listOpen([narrow, review], review.key)).toEqual([narrow.key]);
 });
 
-it("matches an old key, and warns if it covers several findings", () => {
+it("matches an old key, but has no verdict if it covers several findings", () => {
   const findings = [find(view, set({ views: 1 })), find(withdraw, set({ cents: 1 }))];
   expect(build(findings.slice(1), oldKey)).toMatchObject({ verdict: "passed", broadKeys: [] });
-  expect(formatText(build(findings, oldKey), false)).toContain("✓ Passed");
-  expect(formatText(build(findings, oldKey), false)).toMatch(/Warning: .* accepts 2 findings.*\n.*views\)\n.*cents\)/);
+  expect(build(findings, oldKey).verdict).toBe("unknown");
+  expect(formatJunit(build(findings, oldKey))).toContain('errors="1"');
+  expect(build(findings, ...findings.map(({ key }) => key)).verdict).toBe("passed");
+  expect(formatText(build(findings, oldKey), false)).toMatch(
+    /No verdict: .* matches 2 findings.*\n.*views\)\n.*cents\)/,
+  );
 });
 
 it("doesn't let an old key reach other data through a response that's wrong in several overlaps", () => {

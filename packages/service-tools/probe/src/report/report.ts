@@ -135,7 +135,8 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
     return keys.length > 1 ? [{ key, covers: keys }] : [];
   });
   const verdict = decideVerdict([
-    isUnknown ? "unknown" : "passed",
+    // An old key only names a route and tables, so it may be accepting a bug that the user has never seen.
+    isUnknown || broadKeys.length > 0 ? "unknown" : "passed",
     ...findings.map(({ status }) => checkResults[status]),
   ]);
   const unusedKeys = result.quick || isUnknown ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
@@ -194,10 +195,10 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
   ].join("\n");
 }
 
-export const listWarnings = ({ broadKeys }: Report): string[] =>
+export const describeBroadKeys = ({ broadKeys }: Report): string[] =>
   broadKeys.map(
     ({ key, covers: keys }) =>
-      `Warning: the old key "${key}" accepts ${keys.length} findings. Replace it with the ones you mean:\n  ${keys.join("\n  ")}`,
+      `No verdict: the old key "${key}" matches ${keys.length} findings. Replace it with the ones you mean:\n  ${keys.join("\n  ")}`,
   );
 
 export const listSkips = ({ notes }: Report): string[] => notes.filter((note) => note.startsWith("Skipped "));
@@ -235,7 +236,7 @@ export function formatText(report: Report, isOneCase: boolean): string {
       ),
     ...notes,
     ...describeQuickRun(report),
-    ...listWarnings(report),
+    ...describeBroadKeys(report),
     ...(isOneCase ? [] : unusedKeys.map((key) => `Accepted, but not found: ${key}`)),
     ...coverage.flatMap(({ route, unknown: reasons }) => reasons.map((reason) => `No verdict for ${route}: ${reason}`)),
     ...unknown.map((reason) => `No verdict: ${reason}`),
