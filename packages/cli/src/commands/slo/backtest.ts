@@ -1,9 +1,9 @@
 import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { Account } from "@fieldbook/input";
-import { formatAccount } from "@fieldbook/input";
+import { accountFor, formatAccount, unresolved } from "@fieldbook/input";
 import type { PrometheusRelease } from "@fieldbook/slo";
 import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/assess";
-import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/assess";
+import { accountForSeries, assertNotSummed, listCounters, readAlertRules, readObjectives } from "@fieldbook/assess";
 import type { ExitStatus } from "../../command-line.ts";
 import { readInputFile } from "../../files.ts";
 import { parseNumberKind } from "../../number-kinds.ts";
@@ -48,12 +48,8 @@ export async function runBacktest(
   }
   const release = parseRelease(options.prometheus);
   const zone = readZone(options.zone);
-  const texts = readTextFiles(files);
-  const warnings = new Set<string>();
-  const warn = (warning: string): void => void warnings.add(warning);
-  const allGroups = assess.readAlertRules(texts, warn);
-  const hasAlerts = allGroups.some(({ rules }) => rules.some(({ kind }) => kind === "alert"));
-  const selection = await selectChecks(assess.readObjectives(texts, hasAlerts, warn), allGroups, options);
+  const { objectives, allGroups, warnings, unapplied } = readChecks(files);
+  const selection = await selectChecks(objectives, allGroups, options);
   const { objectives: selected, groups } = selection;
   if (selected.length === 0 && groups.length > 0 && options.objective !== undefined) {
     throw new UserError("Alerting rules have their own thresholds. Remove --objective.");
@@ -84,18 +80,39 @@ export async function runBacktest(
   input.unshift(...history.input, ...accountForSeries(backtest, skipped));
   assertResolved(input, options, [
     ...listBlankHints(input),
+    ...history.warnings,
     "Metrics need all their failures in errors, and incidents need resolved_at.",
   ]);
+  assertResolved([accountFor("SLO setting", unapplied, () => unresolved("not applied"))], options, [...unapplied]);
   if (options.notSummed !== true) assertNotSummed(listCounters(backtest));
   const notes = [...warnings, ...history.warnings, ...assess.collectHistoryWarnings(backtest)];
   const { verdict, summary } = judgeBacktest(replays, rules, selection.skipped);
-  const results = { replays, rules, skipped: selection.skipped, input, warnings: notes, verdict, summary };
-  terminal.out(options.json === true ? formatJson(results) : formatText(results, release));
   const services = selected.flatMap(([objective]) => objective?.service ?? []);
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
   const unmatched = allHaveServices ? findUnmatchedServices(incidents ?? [], services, names) : [];
+  // Other services' incidents are normal. If that's all there is, the pager may have another name for this one.
+  if (verdict === "passed" && unmatched.length > 0 && unmatched.length === incidents?.length) {
+    const account = accountFor("incident", unmatched, () => unresolved("for no SLO's service"));
+    assertResolved([account], options, [describeUnmatched(unmatched, services)]);
+  }
+  const results = { replays, rules, skipped: selection.skipped, input, warnings: notes, verdict, summary };
+  terminal.out(options.json === true ? formatJson(results) : formatText(results, release));
   if (unmatched.length > 0) terminal.err(`fieldbook: ${describeUnmatched(unmatched, services)}\n`);
   status.code = toExitCode(verdict);
+}
+
+/** Reads the SLOs and alerting rules. `unapplied` has the warnings about settings that could change a verdict. */
+function readChecks(files: readonly string[]) {
+  const texts = readTextFiles(files);
+  const warnings = new Set<string>();
+  const unapplied = new Set<string>();
+  const allGroups = readAlertRules(texts, (warning) => void warnings.add(warning));
+  const hasAlerts = allGroups.some(({ rules }) => rules.some(({ kind }) => kind === "alert"));
+  const objectives = readObjectives(texts, hasAlerts, (warning, isUnapplied) => {
+    warnings.add(warning);
+    if (isUnapplied) unapplied.add(warning);
+  });
+  return { objectives, allGroups, warnings, unapplied };
 }
 
 interface Results extends ReturnType<typeof judgeBacktest> {

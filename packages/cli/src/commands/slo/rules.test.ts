@@ -106,6 +106,15 @@ it("has no verdict on a partial response", async () => {
 });
 
 it.each([
+  ["receive series from Addr: 10.0.0.7:10901: context deadline exceeded", 2],
+  ["PromQL info: metric might not be a counter", 0],
+])("a response with the warning %j exits %i", async (warning, code) => {
+  const response = writeTempFile("warned.json", JSON.stringify({ warnings: [warning], data: { result } }));
+  const { out, err, ...rest } = await backtest(rules, response);
+  expect([rest.code, out + err]).toEqual([code, expect.stringContaining(warning)]);
+});
+
+it.each([
   { apiVersion: "pyrra.dev", kind: "ServiceLevelObjective" },
   { version: "prometheus/v2", service: "shop", slos: [] },
 ])("doesn't pass the rules next to an SLO that it can't read: %j", async (slo) => {

@@ -265,4 +265,36 @@ describe("an SLO", () => {
     const { code, out, err } = await runFieldbook("slo", "rules", writeSlothSpec(errors, extra));
     expect([code, out, err]).toEqual([0, expect.stringMatching(/^groups:/), expect.stringContaining(warning)]);
   });
+
+  const healthy = writeTempFile("healthy.json", response(all[3]!));
+  const example = readFileSync("editions/beacon-wireless/objectives/payments.yaml", "utf8")
+    .replaceAll("edge_requests", "requests")
+    .replaceAll(/service="payments",?/g, "");
+
+  it("doesn't pass if every incident has another name for the service", async () => {
+    const rows = `title,service,started_at,resolved_at\nOutage,Storefront,${toIsoTime(20)},${toIsoTime(40)}\n`;
+    const args = ["slo", "backtest", writeSlothSpec(errors), "--history", healthy];
+    const run = async (...flags: string[]): Promise<number> =>
+      (await runFieldbook(...args, "--incidents", writeTempFile("pager.csv", rows), ...flags)).code;
+    expect([await run(), await run("--service-names", "Storefront=shop"), await run("--skip-unread")]).toEqual([
+      2, 1, 0,
+    ]);
+  });
+
+  const condition = "{ op: lt, threshold: 2, lookbackWindow: 5m }";
+  const policy = `  alertPolicies: [{ spec: { conditions: [{ metadata: { name: a }, spec: { condition: ${condition} } }] } }]\n`;
+
+  it.each([
+    ["plugin example/v1", () => writeSlothSpec(errors, { slo_plugins: { chain: [{ id: "example/v1" }] } })],
+    ['Ignored "alertPolicys"', () => writeTempFile("typo.yaml", `${example}  alertPolicys: [fast-burn]\n`)],
+    ['Ignored "op: lt"', () => writeTempFile("below.yaml", example + policy)],
+    [
+      "calendar window",
+      () => writeTempFile("calendar.yaml", example.replace("isRolling: true", "calendar: { timeZone: UTC }")),
+    ],
+  ])("doesn't pass without a setting that it can't apply: %s", async (message, writeSpec) => {
+    const args = ["slo", "backtest", writeSpec(), "--history", healthy];
+    expect(await runFieldbook(...args)).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
+    expect((await runFieldbook(...args, "--skip-unread")).code).toBe(0);
+  });
 });

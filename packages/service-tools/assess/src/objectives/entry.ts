@@ -6,6 +6,8 @@ import type { Keys, YamlDocument } from "../input/yaml-documents.ts";
 interface ReadLog {
   readonly read: Set<string>;
   readonly warnings: string[];
+  /** The warnings about settings that weren't applied. */
+  readonly unapplied: Set<string>;
 }
 
 /** A value in a YAML document, with its location for error messages. */
@@ -15,7 +17,12 @@ export class Entry {
   readonly #keys: Keys;
   readonly #log: ReadLog;
 
-  constructor(document: YamlDocument, keys: Keys, value: unknown, log: ReadLog = { read: new Set(), warnings: [] }) {
+  constructor(
+    document: YamlDocument,
+    keys: Keys,
+    value: unknown,
+    log: ReadLog = { read: new Set(), warnings: [], unapplied: new Set() },
+  ) {
     this.#log = log;
     this.#document = document;
     this.#keys = keys;
@@ -110,6 +117,17 @@ export class Entry {
     this.#log.warnings.push(`${this.location.path}:${this.location.line}: ${warning}`);
   }
 
+  /** Warns about a setting that isn't applied, although it could change a backtest's verdict. */
+  warnUnapplied(warning: string): void {
+    this.warn(warning);
+    this.#log.unapplied.add(this.#log.warnings.at(-1)!);
+  }
+
+  /** The whole document's warnings about settings that weren't applied. */
+  get unapplied(): ReadonlySet<string> {
+    return this.#log.unapplied;
+  }
+
   /** The warnings for the whole document. */
   get warnings(): readonly string[] {
     return [...new Set(this.#log.warnings)];
@@ -127,7 +145,7 @@ export class Entry {
       for (const key of Object.keys(this.value).filter((entry) => !harmless.test(entry))) {
         if (this.hasRead(key)) this.at(key).warnAboutUnreadKeys(harmless);
         else if (this.at(key).exists)
-          this.at(key).warn(`Ignored "${key}", which isn't supported or doesn't apply here.`);
+          this.at(key).warnUnapplied(`Ignored "${key}", which isn't supported or doesn't apply here.`);
       }
     }
   }

@@ -63,7 +63,9 @@ function extractResponses(
   if (metric !== undefined) return [[value]];
   if (status === "error") return reject(`Prometheus returned an error: ${String(error)}.`);
   for (const warning of asList(warnings)) report.warn(`The response came with a warning: ${asText(warning)}`);
-  if (isPartial === true) report.markPartial();
+  // Thanos and Prometheus's remote read only report a missing store as a warning. An "info" never drops data.
+  const hasDataWarning = asList(warnings).some((warning) => !asText(warning).startsWith("PromQL info:"));
+  if (isPartial === true || hasDataWarning) report.markPartial();
   if (data !== undefined) return extractResponses(data, reject, report);
   if (resultType !== undefined && resultType !== "matrix")
     return reject("This is the result of an instant query, not a range query.");

@@ -76,7 +76,7 @@ function parseWindowDays(owner: Entry): number | undefined {
   const calendar = (window ?? alpha)?.at("calendar");
   calendar?.accept();
   if (calendar?.exists === true)
-    calendar.warn("The calendar window is treated as a rolling window of the same length.");
+    calendar.warnUnapplied("The calendar window is treated as a rolling window of the same length.");
   if (window !== undefined) {
     // In a calendar window, "1m" means a month, as it does in OpenSLO's own example.
     const [, months] = (window.at("calendar").exists && /^(\d+)m$/.exec(window.at("duration").text() ?? "")) || [];
@@ -227,7 +227,8 @@ function parseAlert(alertCondition: Entry, target: number): BudgetAlert {
     kind.reject(`Conditions of kind "${kind.text()}" aren't supported.`, "Use kind: burnrate.");
   }
   const op = condition.at("op");
-  if (!/^gte?$/.test(op.text() ?? "gt")) op.warn(`Ignored "op: ${op.text()}". The alert fires above the threshold.`);
+  if (!/^gte?$/.test(op.text() ?? "gt"))
+    op.warnUnapplied(`Ignored "op: ${op.text()}". The alert fires above the threshold, so write op: gt.`);
   const severity = alertCondition.at("spec", "severity").text() ?? "page";
   return {
     name: alertCondition

@@ -41,12 +41,13 @@ function rejectApiVersion(document: Entry): void {
  * can be in any of the files.
  *
  * @param isOptional Whether SLOs are optional because the files have alerting rules.
+ * @param onWarning Its `isUnapplied` marks a setting that was left out, although it could change a verdict.
  * @throws FileError with the invalid line, or if there's no SLO.
  */
 export function readObjectives(
   files: readonly TextFile[],
   isOptional = false,
-  onWarning: (warning: string) => void = () => {},
+  onWarning: (warning: string, isUnapplied: boolean) => void = () => {},
 ): readonly ServiceObjective[] {
   const documents = files
     .flatMap(({ path, text }) => readDocuments(text, path))
@@ -89,7 +90,7 @@ export function readObjectives(
         `Skipped this ${document.at("kind").text() ?? "document"}, which isn't a supported SLO${isOptional ? " or rule file" : ""}.`,
       );
     }
-    for (const warning of document.warnings) onWarning(warning);
+    for (const warning of document.warnings) onWarning(warning, document.unapplied.has(warning));
   }
   if (objectives.length > 0 || isOptional) return objectives;
   const formats = "an OpenSLO SLO, a Sloth prometheus/v1 file, or a Pyrra ServiceLevelObjective";

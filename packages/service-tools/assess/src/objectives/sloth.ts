@@ -70,7 +70,9 @@ function warnAboutPlugins(plugins: Entry): void {
   for (const plugin of plugins.at("chain").list()) {
     plugin.at("config").accept();
     plugin.at("priority").accept();
-    plugin.warn(`The Sloth plugin ${plugin.at("id").text() ?? "here"} isn't applied, so Sloth's own rules may differ.`);
+    plugin.warnUnapplied(
+      `The Sloth plugin ${plugin.at("id").text() ?? "here"} isn't applied. Use the rules that Sloth generates instead.`,
+    );
   }
 }
 
