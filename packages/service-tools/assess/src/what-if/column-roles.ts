@@ -4,7 +4,7 @@ import type { TextFile } from "../input/text-file.ts";
 import { inferColumnRole } from "./series-roles.ts";
 
 /** The roles that aren't a series. */
-const otherRoles = ["time", "duration_ms", "status", "ignore"];
+const otherRoles = ["time", "duration_ms", "request_time", "status", "ignore"];
 
 /** Returns the text with a table's column or a JSON key renamed. It's unchanged if there's no such column. */
 function renameColumn(text: string, from: string, to: string): string {
@@ -35,7 +35,7 @@ export function applyColumnRoles<File extends TextFile>(
   const marked = roles.reduce((current, [column, role], index) => {
     if (!/^[\w.]+$/.test(role) || (!otherRoles.includes(role) && inferColumnRole(role) === undefined)) {
       throw new UserError(
-        `"${role}" isn't a role. Use time, requests, errors, attempts, instances, a percentile such as p95_ms, duration_ms, status, or ignore.`,
+        `"${role}" isn't a role. Use time, requests, errors, attempts, instances, a percentile such as p95_ms, duration_ms, request_time (in seconds), status, or ignore.`,
       );
     }
     if (!hasColumn(current, column))

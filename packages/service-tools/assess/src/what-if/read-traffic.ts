@@ -77,7 +77,11 @@ function detectSource({ text, path }: TextFile, warn: Warn, countLines: (file: T
   if (requests !== undefined && requests.rows.length > 0) return { kind: "requests", ...requests, locations };
   if (!isJson && requests === undefined) return { kind: "metrics" };
   const fields = formatSample(Object.keys(rows[0]?.fields ?? {}));
-  throw new FileError(location, `No request durations were found among the fields ${fields}.`, formatHint);
+  throw new FileError(
+    location,
+    `No request durations were found among the fields ${fields}.`,
+    `${formatHint} If a field has the duration, add --column NAME=duration_ms, or NAME=request_time for seconds.`,
+  );
 }
 
 function fromMetrics(files: readonly MetricsFile[], warn: Warn, numbers: NumberKind | undefined): Traffic {

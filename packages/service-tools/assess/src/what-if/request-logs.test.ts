@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { applyColumnRoles } from "./column-roles.ts";
 import { readTraffic } from "./read-traffic.ts";
 
 function read(text: string) {
@@ -80,7 +81,7 @@ describe("request logs", () => {
       formatJsonLines(({ time, ms, status }) => ({
         "@timestamp": toIso(time),
         http_code: status,
-        response_time: ms / 1_000,
+        request_time: ms / 1_000,
         upstream_addr: "shop",
       })),
     ],
@@ -128,13 +129,21 @@ describe("request logs", () => {
   });
 });
 
+it("doesn't guess the unit of a response time", () => {
+  const text = formatJsonLines(({ time }) => ({ time, response_time: 120, status: 200, body_bytes_sent: 9 }));
+  expect(() => read(text)).toThrow("--column NAME=duration_ms");
+  for (const role of ["duration_ms", "request_time"]) {
+    const [renamed] = applyColumnRoles([{ path: "access.json", text }], [["response_time", role]]);
+    expect(() => read(renamed!.text)).not.toThrow();
+  }
+});
+
 describe("anything ignored or assumed", () => {
   it.each([
     [
       formatTable("time,duration_ms,status", ({ time, ms }) => `${time},${ms},odd`),
       "unrecognized statuses as failures: odd",
     ],
-    [formatJsonLines(({ time }) => ({ time, req_time: 0.1, body_bytes_sent: 9 })), "was read as seconds"],
     [`time,requests,errors,timeouts,p50_ms,p95_ms\n${start},60,0,30,9,20`, "Ignored these series: timeouts"],
   ])("gets a warning: %#", (text, warning) => {
     expect(read(text).warnings).toContain(warning);

@@ -14,8 +14,6 @@ interface LogFormat {
   /** The fields that `convert` reads. */
   readonly keys: readonly string[];
   readonly isLoadTest?: boolean;
-  /** A warning about anything the conversion assumes. */
-  readonly assumption?: string;
 }
 
 const has = (fields: Fields, ...keys: readonly string[]): boolean => keys.every((key) => Object.hasOwn(fields, key));
@@ -35,21 +33,17 @@ const nginxTimeKeys = ["msec", "timeiso8601", "timelocal", "time", "timestamp", 
 const nginxStatusKeys = ["status", "responsestatus", "statuscode", "httpstatus", "httpcode"];
 
 /** Converts an nginx record, whose field names are chosen by the user. */
-function fromNginx(record: Fields, durationKeys: readonly string[]): Fields {
+function fromNginx(record: Fields): Fields {
   const fields = flatten(record);
   const status = findTextAt(fields, nginxStatusKeys);
   return {
     // If the status has some other name, pass the record along so that it's checked for unread failures.
     ...(status === undefined ? { nginx: fields } : {}),
     time: findTextAt(fields, nginxTimeKeys),
-    durations: findTextAt(fields, durationKeys),
+    durations: findTextAt(fields, ["requesttime"]),
     status,
   };
 }
-
-/** Other servers use these names for milliseconds, so they only count next to a field that's specific to nginx. */
-const renamedRequestTime = ["responsetime", "reqtime"];
-const nginxKey = /^(?:upstream(?:response)?time|upstreamaddr|bodybytessent|timeiso8601|timelocal)/;
 
 const formats: readonly LogFormat[] = [
   {
@@ -92,18 +86,7 @@ const formats: readonly LogFormat[] = [
     name: "nginx",
     keys: [...nginxTimeKeys, ...nginxStatusKeys, "requesttime"],
     matches: (fields) => has(flatten(fields), "requesttime"),
-    convert: (fields) => fromNginx(fields, ["requesttime"]),
-  },
-  {
-    name: "nginx",
-    keys: [...nginxTimeKeys, ...nginxStatusKeys, ...renamedRequestTime],
-    assumption:
-      "This nginx log has no request_time, so its response time was read as seconds. If it's in milliseconds, rename the field to duration_ms.",
-    matches: (fields) => {
-      const keys = Object.keys(flatten(fields));
-      return keys.some((key) => renamedRequestTime.includes(key)) && keys.some((key) => nginxKey.test(key));
-    },
-    convert: (fields) => fromNginx(fields, renamedRequestTime),
+    convert: fromNginx,
   },
   {
     name: "Caddy",
@@ -135,6 +118,5 @@ export function convertRequestLog(
     return converted === undefined ? [] : { location, fields: converted };
   });
   if (format.isLoadTest === true) warn(formatLoadTestWarning(format.name));
-  if (format.assumption !== undefined) warn(format.assumption);
   return { rows: requests, columns: accountForSchema(rows, format.keys) };
 }
