@@ -87,6 +87,8 @@ test.skipIf(unsupported !== undefined)(
     writeFileSync(saved, readFileSync(saved, "utf8").replace('"args":["wrong"]', '"args":[]'));
     expect(runCli(undefined, "replay", saved).code).toBe(0);
     expect(runCli("macos", "replay", saved)).toEqual({ code: 2, out: containing("may still be there") });
+    writeFileSync(saved, readFileSync(saved, "utf8").replace('"clock":"virtual"', '"clock":"real"'));
+    expect(runCli(undefined, "replay", saved)).toEqual({ code: 2, out: containing("may still be there") });
   },
 );
 

@@ -122,13 +122,13 @@ class Runner {
     const until = plan.script === undefined || plan.recovers ? plan.until : plan.until + replayGrace;
     const attempt = (): Conclusion => {
       const run = this.#run(seed, (harness) => harness.runPlan({ ...plan, until }, seed));
-      const fallbackReason = this.#fallbackReason;
       return {
         harness: this.#harness,
         run,
         runs: 1,
-        fallbackReason,
-        ...checkReplay(saved, run, fallbackReason !== undefined),
+        fallbackReason: this.#fallbackReason,
+        checked: checkReplay(saved, run),
+        warnings: [],
       };
     };
     return recheckAfterStall(attempt(), attempt);
@@ -154,22 +154,19 @@ class Runner {
   }
 }
 
-/** @param fellBack Whether the replay fell back to real time automatically. */
-function checkReplay(saved: SavedTest, run: RunResult, fellBack: boolean): Pick<Conclusion, "checked" | "warnings"> {
+function checkReplay(saved: SavedTest, run: RunResult): Conclusion["checked"] {
   const isShrunk = saved.verdict === "violated";
   const result = checkRun(run, { isShrunk });
   const hasResponse = run.result?.run.history.some(({ outcome }) => outcome !== "open") === true;
   // A shrunk run is too short to pass every property, but it can show that the saved failure is gone.
   const isResolved = isShrunk && result.verdict !== "failed" && run.problem === undefined && hasResponse;
-  if (!isResolved) return { checked: result, warnings: [] };
+  if (!isResolved) return result;
   // A shrunk run often depends on sub-millisecond timing, which real time can't reproduce.
-  const caveat = "Timing differs in real time, so the bug may still be there. Run the full test again to check.";
-  if (fellBack && saved.clock === "virtual") {
-    return {
-      checked: { ...result, verdict: "unknown", message: `The saved failure didn't recur. ${caveat}` },
-      warnings: [],
-    };
+  if (run.clock === "real") {
+    const message =
+      "The saved failure didn't recur. Timing differs in real time, so the bug may still be there. Run the full test again to check.";
+    return { ...result, verdict: "unknown", message };
   }
   const message = result.verdict === "passed" ? result.message : `It no longer fails: “${saved.message}”`;
-  return { checked: { ...result, verdict: "passed", message }, warnings: run.clock === "real" ? [caveat] : [] };
+  return { ...result, verdict: "passed", message };
 }
