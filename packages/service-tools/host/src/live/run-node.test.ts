@@ -100,6 +100,16 @@ test("runs a system's node as a standalone program", async () => {
   expect(withoutDurability).toMatchObject({ body: { ticket: 1 } });
 });
 
+test("doesn't promise to store a node's files", async () => {
+  const system = tickets.with({ node: (node) => ({ ...node, disk: { synced: () => undefined } }) });
+  const run = (dataDir: string | undefined): Promise<void> => {
+    const streams = { input: new PassThrough().end(), print: () => undefined, log: () => undefined };
+    return runNode(system, streams, { mutant: undefined, dir: dataDir });
+  };
+  await expect(run(dir)).rejects.toThrow("uses ctx.disk, which --data can't store");
+  await expect(run(undefined)).resolves.toBeUndefined();
+});
+
 test("makes the same random choices with the same seed", async () => {
   const draw = (seed: number): Promise<unknown[]> => exchange([init, { type: "draw", msg_id: 2 }], 2, { seed });
   expect(await draw(1)).toEqual(await draw(1));

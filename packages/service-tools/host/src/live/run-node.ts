@@ -27,6 +27,11 @@ type Init = Body & { readonly node_id: string; readonly node_ids: readonly strin
  */
 export const runNode = (system: System, streams: NodeStreams, options: NodeOptions): Promise<void> =>
   new Promise((resolve, reject) => {
+    if (options.dir !== undefined && usesDisk(system)) {
+      throw new UserError(
+        `${system.id} uses ctx.disk, which --data can't store, so a restart would lose data that it has synced. Move that state to durable fields, or remove --data.`,
+      );
+    }
     const lines = createInterface({ input: streams.input });
     const node = new RunningNode(system, streams, options, (error) => {
       reject(error);
@@ -40,6 +45,19 @@ export const runNode = (system: System, streams: NodeStreams, options: NodeOptio
       resolve();
     });
   });
+
+/** Whether a system's node has disk handlers, which it needs to sync or read a file. */
+function usesDisk(system: System): boolean {
+  let hasHandlers = false;
+  // A system only exposes its node to a function that derives another one.
+  system.with({
+    node(node) {
+      hasHandlers = Object.keys(node.disk ?? {}).length > 0;
+      return node;
+    },
+  });
+  return hasHandlers;
+}
 
 /** A monotonic clock that keeps running while the process is down, like the engine's. */
 const getTimeSinceBoot = (): number => Number(process.hrtime.bigint() / 1_000n);
