@@ -144,15 +144,15 @@ export class Game {
     return this.#rehearsal.stop();
   }
 
-  /** A team's own system can recover by itself, as when it works through a flood, and that mustn't earn a pass. */
+  /** A team's own incident can end by itself, as when a lock is released, and that mustn't earn a pass. */
   async #confirmPass(timeline: Timeline, onStage?: (stage: string) => void): Promise<readonly GradedCheck[]> {
     const incident = this.#incident;
-    if (incident.file?.on !== "ours") return [];
+    if (incident.file === undefined) return [];
     const plan = planPlayedControl(timeline);
     if (typeof plan !== "number") return plan === undefined ? [] : [gradeCheck(incident, plan, false)];
     onStage?.("checking that doing nothing fails");
     await this.stop();
-    return [await checkControl(incident, plan, {})];
+    return [await checkControl(incident, plan, { hasTraffic: this.#hasTraffic })];
   }
 
   /** Returns the next hint. After the last one, they start over. */
