@@ -99,6 +99,7 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
   const traffic = readTraffic(applyColumnRoles(files, roles), (warning) => void warnings.add(warning), numbers);
   assertResolved(traffic.input, options, [
     ...listBlankHints(traffic.input),
+    ...warnings,
     "Put each request's result in a column or label named status, or failure counts in a column named errors. Use --column NAME=ROLE to say which one it is.",
   ]);
   if (options.notSummed !== true) assertNotSummed(traffic.counters);
