@@ -121,7 +121,9 @@ const peerSave = await measureSave('"$PEER/bin/mkdocs" serve --livereload -a 127
 report("Seconds to see a saved page", await measureSave(`${installed} open big`, "/pages/page-0/"), peerSave, 1);
 
 run(install("old", '"$OLD_TARBALL"'));
-const history = ["invoke", "ok"].map((type) => `{"process":0,"type":"${type}","f":"write","value":1}\n`);
+const history = ["write", "read"].flatMap((f) =>
+  ["invoke", "ok"].map((type) => `{"process":0,"type":"${type}","f":"${f}","value":1}\n`),
+);
 fs.writeFileSync(join(dir, "history.jsonl"), history.join(""));
 const check = (name: string): number => measureCpu(`${name}/node_modules/.bin/fieldbook check history.jsonl`);
 const pairs = Array.from({ length: 15 }, () => ({ ours: check("new"), peer: check("old") }));
