@@ -1,4 +1,7 @@
 // Runs popular libraries under faults. Usage: node bench/sim/matrix.mjs INSTALLED_COPY_OF_LIBRARIES [PATTERN] [BUDGET_MS]
+//
+// Copy bench/sim/libraries, and run `npm install --legacy-peer-deps` in the copy. Each library starts from an entry
+// file with default settings, plus error listeners and a Socket.IO acknowledgment timeout.
 import assert from "node:assert/strict";
 import { postgres, redis, simulate } from "@fieldbook/sim";
 import { textFor } from "./libraries/shared.mjs";

@@ -4,20 +4,10 @@ import { fakePayments, fakeStorage } from "../../docs/examples/sim/fakes.mjs";
 const shop = new URL("../../docs/examples/sim/fixed.mjs", import.meta.url);
 const schema = new URL("../../docs/examples/sim/schema.sql", import.meta.url);
 const DATABASE_URL = "postgres://app:secret@db:5432/app";
-/** The ID of the server action `signUp`, which is in the Next.js build's client chunks. */
-const signUpAction = process.env.SIGN_UP_ACTION;
 const secret = "x".repeat(40);
 
 const post = (url, options) =>
   fetch(url, { method: "POST", ...options }).then((response) => response.text().then(() => response), String);
-
-function signUpToNext(email) {
-  const body = new FormData();
-  body.set("1_email", email);
-  body.set("1_password", "correct horse");
-  body.set("0", '[{"error":""},"$K1"]');
-  return post("http://web:3000/sign-up", { headers: { "next-action": signUpAction }, body, redirect: "manual" });
-}
 
 const postToAuth = (path) =>
   post(`http://auth:3000/api/auth/${path}/email`, {
@@ -25,7 +15,7 @@ const postToAuth = (path) =>
     body: JSON.stringify({ name: "Ada", email: "ada@example.com", password: "correct horse" }),
   });
 
-/** Each has the options for `postgres()` or a `redis` flag, and the two halves of a test. `warmUp` only runs with --warm. */
+/** Each has the two halves of a test, and any options for `postgres()`. `warmUp` only runs with --warm. */
 export const cases = {
   checkout: {
     isShop: true,
@@ -58,33 +48,6 @@ export const cases = {
       const second = sim.sleep(6000).then(() => post("http://shop2/publish?item=jam"));
       await Promise.all([post("http://shop1/publish?item=tea"), second]);
       await sim.settle();
-    },
-  },
-  bullmq: {
-    redis: true,
-    async start(sim) {
-      const env = { REDISHOST: "db", REDISPORT: 6379, REDISUSER: "default", REDISPASSWORD: "secret", PORT: 3000 };
-      await sim.host("app", "src/index.ts", { env });
-    },
-    async test(sim) {
-      await fetch("http://app:3000/add-job?id=1&email=a@example.com");
-      await sim.settle(90_000);
-      await (await fetch("http://app:3000/api/queues")).text();
-    },
-  },
-  next: {
-    postgres: { schema: "lib/db/migrations" },
-    async start(sim) {
-      const keys = { AUTH_SECRET: secret, STRIPE_SECRET_KEY: "sk_test_x", BASE_URL: "http://web:3000" };
-      const env = { NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: 1, POSTGRES_URL: DATABASE_URL, ...keys };
-      await sim.host("web", "node_modules/next/dist/bin/next", { env, args: ["start"], ready: 3000 });
-    },
-    warmUp: () => signUpToNext("eve@example.com"),
-    async test(sim, db) {
-      await signUpToNext("ada@example.com");
-      await sim.settle();
-      await db.query("select email from users where id not in (select user_id from team_members)");
-      await signUpToNext("bob@example.com");
     },
   },
   "better-auth": {

@@ -16,7 +16,12 @@ function listUnchangedPages() {
   return renderDocument([...distinct.values()]).chapters;
 }
 
-/** Measures the speed and accuracy of re-anchoring threads in a heavily rewritten text. */
+/**
+ * Measures the speed and accuracy of re-anchoring threads in a heavily rewritten text.
+ *
+ * The documents weren't used for tuning. The rows that have the old text go through the server's code, in a book that
+ * also has six unchanged pages.
+ */
 export const benchmarkAnchors: Bench = async (options, listener) => {
   const histories = generateHistories("held out", [1]).filter(({ name }) => name.includes("harsh"));
   const before = renderDocument(

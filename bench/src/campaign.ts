@@ -37,7 +37,11 @@ async function compareCpuLoop(options: BenchOptions): Promise<Row> {
   };
 }
 
-/** Compares a campaign's runs per second on two worker threads and on one. */
+/**
+ * Compares a campaign's runs per second on two worker threads and on one.
+ *
+ * Both use the same seeds, and the benchmark stops if their results differ.
+ */
 export const benchmarkCampaign: Bench = async (options, listener) => {
   const seeds = Math.ceil(seedCount / options.divisor);
   const pools = { one: new CampaignPool(1), two: new CampaignPool(2) };

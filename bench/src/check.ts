@@ -10,7 +10,14 @@ import { makeTransactions } from "./transactions.ts";
 
 const peerDir = repoPath("bench/peers/porcupine");
 
-/** Measures parsing and checking separately, and then the whole command with a million operations. */
+/**
+ * Measures parsing and checking separately, and then the whole command with a million operations.
+ *
+ * Ten clients run list-append transactions of one to four operations, half of them reads, on a simulated serializable
+ * database. Both tools check strict serializability in memory, without parsing. Elle gets one warm-up run and an 8 GB
+ * heap. The etcd histories are from Porcupine's tests. Each peer runs its repetitions in one batch, and each of those
+ * is compared with Fieldbook's median.
+ */
 export const check: Bench = async (options, listener) => [
   ...(await measureTransactions(options, listener)),
   ...(await measureEtcd(options, listener)),

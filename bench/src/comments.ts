@@ -88,7 +88,13 @@ async function measureEdits(store: Store, book: Chapters): Promise<readonly numb
   return seconds;
 }
 
-/** Measures whether earlier edits make a publish slower. */
+/**
+ * Measures whether earlier edits make a publish slower.
+ *
+ * It makes 30 edits to ten of the handbook's pages, on SQLite, and publishes each one. Every edit has a resolved thread
+ * on its paragraph. There are no other threads, since their fixed cost would hide any growth. Single edits are noisy,
+ * so it also compares ten at a time.
+ */
 export const benchmarkComments: Bench = async (options, listener) => {
   const book = assembleBook(bookDir, claims).parts.flatMap(({ chapters }) => chapters.map(anchorChapter));
   const runs: (readonly number[])[] = [];

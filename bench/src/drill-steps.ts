@@ -22,7 +22,13 @@ function measureStepTimes(file: string): StepTimes {
   return JSON.parse(execFileSync(process.execPath, [script, file], { encoding: "utf8" })) as StepTimes;
 }
 
-/** Measures each kind of step in every drill and reports the slowest drill. */
+/**
+ * Measures each kind of step in every drill and reports the slowest drill.
+ *
+ * A step's time is the main thread's CPU time to simulate it and build its HTML, without browser layout. The replays
+ * that score each action run in the background, but the debrief isn't complete without them, so they have the same
+ * target.
+ */
 export const benchmarkDrillSteps: Bench = ({ repetitions }, listener) => {
   const files = globSync(repoPath("book", "drills", "*.drill.yaml"));
   const runs = Array.from({ length: repetitions }, (_, repetition) => {

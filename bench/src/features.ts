@@ -1,5 +1,10 @@
 // Times tested runbooks, an edition's incidents, tracks, executive pages, and backups, at a usual size and at ten times
 // that. A ratio above 10 means that a feature grows faster than its job. See ../README.md.
+//
+// Commands count their child processes, and MB is the largest process's peak memory. `edition test` and `rehearse NAME`
+// stop before they prepare a sandbox, because a rehearsal takes the same time in any edition. An incident has 50 files
+// and 500 kB. The server's rows are its CPU time per request, on SQLite, and the browser's row is its main thread's
+// time. It needs Linux, GNU time, PostgreSQL, and Chromium.
 import { startPostgres } from "@fieldbook/test-servers";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

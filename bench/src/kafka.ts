@@ -5,7 +5,11 @@ import { compare, measureTime } from "./measure.ts";
 
 const program = repoPath("docs/examples/any-language/python/kafka.py");
 
-/** Compares the wall time of a busy `fieldbook test` in virtual time with the same test in real time. */
+/**
+ * Compares the wall time of a busy `fieldbook test` in virtual time with the same test in real time.
+ *
+ * On the virtual clock, only one node runs at a time, and Fieldbook waits for it to go idle after every message.
+ */
 export const benchmarkKafka: Bench = async ({ divisor, repetitions }, listener) => {
   const limit = String(Math.ceil(20 / divisor));
   const description = `${limit} s at 1,000 requests/s on two Python nodes, virtual time`;

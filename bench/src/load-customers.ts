@@ -81,7 +81,12 @@ async function compareQueue(peer: PythonPeer, python: string, servers: number, o
   };
 }
 
-/** Compares customers per second through a queue, with full metrics recording, against Python simulators. */
+/**
+ * Compares customers per second through a queue, with full metrics recording, against Python simulators.
+ *
+ * Arrivals are Poisson, and service times are exponential. Each result's mean wait is checked against the Erlang C
+ * formula. Python's startup isn't timed.
+ */
 export const benchmarkLoadCustomers: Bench = async (options, listener) => {
   const rows: Row[] = [];
   for (const peer of ["simpy", "ciw"] as const) {

@@ -86,7 +86,15 @@ const listPeers = (): readonly (() => HoldPeer)[] => [
   },
 ];
 
-/** Measures events per second with a million events pending, and the memory per event. */
+/**
+ * Measures events per second with a million events pending, and the memory per event.
+ *
+ * This is the hold model from Vaucher and Duval, "A Comparison of Simulation Event List Algorithms," Communications of
+ * the ACM 18 (1975). Filling the queue isn't timed. ns-3 schedules a C++ function per event, and SimPy a process.
+ *
+ * Bytes per event is the difference in memory with and without the queue. For Fieldbook that's the heap after garbage
+ * collection. For the peers it's RSS, so theirs is only for context.
+ */
 export const benchmarkLoadHold: Bench = async (options, listener) => {
   const rows: Row[] = [];
   const events = Math.ceil(eventCount / options.divisor);

@@ -13,7 +13,12 @@ export interface Peer {
   readonly latency: Distribution;
 }
 
-/** The peers use different latency distributions, so we match each one separately. Both average about 5.5 ms. */
+/**
+ * The peers use different latency distributions, so we match each one separately. Both average about 5.5 ms.
+ *
+ * Turmoil truncates a latency to whole milliseconds and caps it at 100 ms, which Fieldbook doesn't. In MadSim, the
+ * sender and the receiver each wait another 1 ms, because that's its minimum sleep.
+ */
 export const peers: readonly Peer[] = [
   { crate: "turmoil", name: "Turmoil", latency: exponential(milliseconds(5.5), milliseconds(1)) },
   { crate: "madsim", name: "MadSim", latency: uniform(milliseconds(1), milliseconds(10) - 1) },

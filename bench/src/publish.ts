@@ -1,5 +1,7 @@
 // Measures the CPU time of a cold start and of publishing a one-word edit, against an earlier release and Zensical.
 // It counts every process, from the commit until the page and its search result have been served. It needs Linux.
+//
+// The edits change prose on pages with no threads. Accounts are off, and Zensical uses `navigation.prune`.
 import { requireGit } from "@fieldbook/processes/git";
 import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";

@@ -11,7 +11,12 @@ const modes = [
   { record: true, description: "five nodes under faults, trace recorded", target: 0.3 },
 ] as const;
 
-/** Events per second for five Raft nodes and their clients, compared with the same nodes in a bare loop. */
+/**
+ * Events per second for five Raft nodes and their clients, compared with the same nodes in a bare loop.
+ *
+ * One row hashes the trace, as a campaign does. The other also records the trace and node states, as a figure does.
+ * Neither checks properties. Events are counted in a separate run with the same seed.
+ */
 export const benchmarkRaft: Bench = async (options, listener) => {
   const span = Math.ceil(fullSpan / options.divisor);
   listener.progress("counting handled events");

@@ -44,7 +44,13 @@ async function compareRing(peer: Peer, program: string, load: Load, options: Ben
   };
 }
 
-/** Measures messages per second around a five-node ring, compared with other simulators. */
+/**
+ * Measures messages per second around a five-node ring, compared with other simulators.
+ *
+ * Each tool times its own simulation, including setup but not process startup. The peers are release builds with full
+ * LTO and logging off. They use their own datagram APIs, and resolve addresses once. Turmoil keeps its default tick,
+ * since a shorter one would make it slower.
+ */
 export const benchmarkRing: Bench = async (options, listener) => {
   const rows: Row[] = [];
   for (const peer of peers) {

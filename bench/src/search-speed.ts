@@ -1,4 +1,7 @@
 // Compares the cost of a first search in the browser with an earlier release's and Zensical's. See ../README.md.
+//
+// It builds a static site with each program. For each query, it starts a new Chromium, opens search, pastes the query,
+// and waits for the first result.
 import { mkdirSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join, resolve } from "node:path";

@@ -1,4 +1,8 @@
 // node bench/src/search.ts [FILE]: counts the questions for which search finds a usable section. See ../README.md.
+//
+// A model that hadn't seen the handbook collected the questions from search excerpts of GitHub, Q&A sites, and forums,
+// with a fixed quota for each kind, and reworded each as one sentence. The file names each question's usable sections,
+// so a change in ranking needs no new grades. New or edited sections do.
 import { findRenamedId, isWeakMatch, listSearchEntries, SectionSearch } from "@fieldbook/content/browser";
 import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/book-text";
 import { readFileSync } from "node:fs";

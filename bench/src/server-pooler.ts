@@ -12,7 +12,11 @@ import { startServer } from "./start-server.ts";
 /** As many sessions as the server has connections, so that no request waits for one. */
 const poolSize = 10;
 
-/** Compares a server behind PgBouncer in transaction mode with one that connects directly. */
+/**
+ * Compares a server behind PgBouncer in transaction mode with one that connects directly.
+ *
+ * Everything shares the machine's cores. Direct connections skip a hop and use prepared statements.
+ */
 export async function measurePooler(
   postgres: TestPostgres,
   { repetitions, divisor }: BenchOptions,

@@ -1,4 +1,11 @@
 // Compares the simulator with stored runs of real servers, or with new runs of the named scenarios. See bench/README.md.
+//
+// Usage: node bench/src/real-servers/main.ts [SCENARIO...] [--store] [--stretch 4]
+//
+// New runs need nginx, HAProxy, gunicorn, Redis, and Python's `redis` package. `--store` keeps them, and `--stretch`
+// slows time for a busy machine. The request queues, thread pools, load balancing, health checks, and kills are real.
+// The work, the in-process cache, the consumers, and the client's retries are ours. The stored runs used nginx 1.22.1,
+// HAProxy 2.6.12, and gunicorn 20.1.0 or 27.0.1.
 import { parseArgs } from "node:util";
 import { Clock } from "./clock.ts";
 import { compare, metricNames, summarize } from "./compare.ts";
