@@ -14,7 +14,9 @@ export const checkHistory = (history: CheckedHistory): HistoryVerdict =>
  * @throws Error if the checker can't decide.
  */
 export function findAnomaly(history: CheckedHistory): string | undefined {
-  const { verdict } = checkHistory(history);
+  const { verdict, hasOnlyWrites } = checkHistory(history);
+  // A database can prevent an anomaly by aborting the only reader. The test's control shows that it could have occurred.
+  if (hasOnlyWrites === true) return undefined;
   if (verdict.verdict === "unknown") throw new Error(verdict.message);
   if (verdict.verdict !== "violated") return undefined;
   // The checker numbers transactions by their position in the anomaly.

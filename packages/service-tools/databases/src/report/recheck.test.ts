@@ -15,6 +15,10 @@ const buildHistory = (value: number): CheckedHistory => ({
   ],
 });
 const [valid, anomalous] = [buildHistory(1), buildHistory(2)];
+const withAbortedRead: CheckedHistory = {
+  ...valid,
+  events: valid.events.with(-1, { process: 1, type: "fail", f: "read", value: null }),
+};
 
 const createResult = (changes: Partial<Result>): Result => ({
   kind: "random",
@@ -34,6 +38,7 @@ describe("rechecking a stored report", () => {
   it.each<Partial<Result>>([
     {},
     { history: valid },
+    { history: withAbortedRead },
     { outcome: "observed", history: anomalous },
     { outcome: "no verdict" },
   ])("accepts a supported result (%#)", (changes) => {

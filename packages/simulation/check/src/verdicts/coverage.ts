@@ -8,6 +8,8 @@ export interface Coverage {
   readonly warnings: readonly string[];
   /** Set if a pass wouldn't cover the whole history. It explains why. */
   readonly vacuousReason?: string;
+  /** Whether that reason is that writes succeeded, but no read did. */
+  readonly hasOnlyWrites?: true;
 }
 
 /** Operations in the built-in models whose whole purpose is their result. */
@@ -52,7 +54,8 @@ export function computeCoverage(history: History, isCustomModel: boolean): Cover
   }
   const successfulQueries = history.filter(({ f, outcome }) => outcome === "ok" && queries.has(f));
   const missingResults = successfulQueries.filter(hasNoResult);
-  if (!isCustomModel && history.every(isBlindOrUnsuccessful)) return { warnings: [], vacuousReason: noReads };
+  if (!isCustomModel && history.every(isBlindOrUnsuccessful))
+    return { warnings: [], vacuousReason: noReads, hasOnlyWrites: true };
   if (missingResults.length === 0) return { warnings: [] };
   const names = [...new Set(missingResults.map(({ f }) => f))].join(" or ");
   const warnings = [

@@ -64,6 +64,8 @@ export interface HistoryVerdict {
   readonly verdict: Verdict;
   /** For transactions, the results at every isolation level. */
   readonly transactions?: TransactionsVerdict;
+  /** Set if the verdict is only unknown because no read succeeded. */
+  readonly hasOnlyWrites?: true;
 }
 
 /**
@@ -171,6 +173,7 @@ function withCoverage(outcome: HistoryVerdict): HistoryVerdict {
     ...warned,
     verdict: { verdict: "unknown", message: vacuousReason, ...("steps" in verdict ? { steps: verdict.steps } : {}) },
     ...(transactions === undefined ? {} : { transactions: withUnproven(transactions, () => true) }),
+    ...(parsedHistory.whyInconclusive === undefined && coverage.hasOnlyWrites && { hasOnlyWrites: true }),
   };
 }
 
