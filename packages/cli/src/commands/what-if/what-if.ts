@@ -80,16 +80,10 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
   const attempts = options.attempts === undefined ? undefined : parseInteger("--attempts", options.attempts, 1, 20);
   if (options.output !== undefined) assertWritable(options.output, options.force === true);
   const [
-    { readTraffic },
-    { applyColumnRoles, assertNotSummed },
+    { readTraffic, applyColumnRoles, assertNotSummed },
     { whatIf },
     { getVerdict, formatGraphFile, formatJson, formatText },
-  ] = await Promise.all([
-    import("@fieldbook/assess"),
-    import("@fieldbook/assess"),
-    import("@fieldbook/load"),
-    import("./format-text.ts"),
-  ]);
+  ] = await Promise.all([import("@fieldbook/assess"), import("@fieldbook/load"), import("./format-text.ts")]);
   const warnings = new Set<string>();
   const files = options.history.map((path) => ({
     path,
