@@ -85,9 +85,11 @@ it("checks a drill", async () => {
 it("applies a suggestion that was exported as JSON to an edition's page", async () => {
   const [suggestion, edition] = ["rewritten-sentence.json", "ours"].map((name) => join(testdata, "edition", name));
   const patch = join(dir, "fix.patch");
-  expect(await runFieldbook("propose", suggestion!, "--edition", edition!, "-o", patch)).toHaveProperty("code", 0);
+  const quote = "Raise the barrier by hand before you restart the lane controller.";
+  const result = await runFieldbook("propose", suggestion!, "--edition", edition!, "--replace", quote, "-o", patch);
+  expect(result).toHaveProperty("code", 0);
   expect(readFileSync(patch, "utf8").match(/^[+-]\w.*/gm)).toEqual([
-    "-Raise the barrier by hand before you restart the lane controller.",
+    `-${quote}`,
     "+Before you restart the lane controller, raise the barrier by hand.",
   ]);
 });

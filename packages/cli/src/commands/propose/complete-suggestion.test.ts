@@ -8,6 +8,9 @@ it.each([
   [step, "If the replica has caught up, fence the old primary."],
   ["Stop writes. Stop the old primary in both regons.", "Stop the old primary in both of the regons."],
   ["Never restart the primary", "restart the old primary first"],
+  [step, "Once the replica has caught up, promote it after you stop the old primary."],
+  [step, "If the replica has completely caught up, fence the old primary."],
+  ["Never restart the primary.", "Gently reboot the primary."],
   ["Restart everything", "Restart gently"],
   ["Restart teh primary.", "Restart the primary"],
   ["先停止写入，然后重启两个区域的主库。", "然后依次重启两个区域的主库。"],
@@ -16,22 +19,13 @@ it.each([
   expect(completeSuggestion(quote, suggestion, quote)).toBe(suggestion);
 });
 
-it.each([
-  [step, "Once the replica has caught up, promote it after you stop the old primary."],
-  [step, "If the replica has completely caught up, fence the old primary."],
-  ["Never restart the primary.", "Gently reboot the primary."],
-])("takes the rewrite of %j as %j for the whole quote, unless it's strict", (quote, suggestion) => {
-  expect(completeSuggestion(quote, suggestion, undefined)).toBe(suggestion);
-  expect(() => completeSuggestion(quote, suggestion, undefined, true)).toThrow("Pass --replace");
-});
-
-it("never takes a corrected part of a sentence for the whole sentence if it's strict", () => {
+it("never takes a corrected part of a sentence for the whole sentence", () => {
   const words = step.split(" ");
   const parts = words.flatMap((_, start) => words.slice(start).map((__, size) => words.slice(start, start + size + 1)));
   for (const part of parts.filter(({ length }) => length < words.length)) {
     for (const index of part.keys()) {
       const suggestion = part.with(index, "corrected").join(" ").replace(/\.?$/, ".");
-      expect(() => completeSuggestion(step, suggestion, undefined, true), suggestion).toThrow("Pass --replace");
+      expect(() => completeSuggestion(step, suggestion, undefined), suggestion).toThrow("Pass --replace");
     }
   }
 });

@@ -19,27 +19,6 @@ function coversQuote(quote: string, suggestion: string): boolean {
   });
 }
 
-/** A suggestion that's shorter than this fraction of the quote may be meant for only part of it. */
-const minLengthRatio = 0.8;
-const sentenceSegmenter = new Intl.Segmenter("en", { granularity: "sentence" });
-
-/** Whether a suggestion is about as long as the quote, has as many sentences, and doesn't start or end mid-sentence. */
-function looksLikeRewrite(quote: string, suggestion: string): boolean {
-  const countSentences = (text: string): number => [...sentenceSegmenter.segment(text)].length;
-  const fragmentSigns = [/^\p{Ll}/u, /[\p{L}\p{N}]$/u];
-  return (
-    suggestion.length >= minLengthRatio * quote.length &&
-    countSentences(suggestion) >= countSentences(quote) &&
-    fragmentSigns.every((sign) => sign.test(quote) || !sign.test(suggestion))
-  );
-}
-
-/** Says that a rewrite was taken for the whole quote. Empty if the suggestion's own words show that. */
-export const describeAssumption = (quote: string, suggestion: string): string =>
-  coversQuote(quote, suggestion)
-    ? ""
-    : "Assumed that the suggestion rewrites the whole quote. If it's for only part, pass --replace with those words.\n";
-
 /** Names the words that a replacement removes, which are easy to miss in a long line. Empty if there are none. */
 export function describeRemovals(quote: string, replacement: string): string {
   const removed = diffWords(quote, replacement).filter(({ kind, text }) => kind === "removed" && text.trim() !== "");
@@ -50,21 +29,15 @@ export function describeRemovals(quote: string, replacement: string): string {
 
 /**
  * Returns the text that replaces a thread's whole quote. A thread doesn't store which words its author selected, and a
- * suggestion may be meant for only those, so one that neither covers nor rewrites the quote needs `--replace`.
+ * suggestion may be meant for only those, so one that doesn't cover the quote needs `--replace`.
  *
  * @param part The part of the quote that the suggestion replaces.
- * @param isStrict Whether a rewrite needs `--replace` too.
  * @throws UserError
  */
-export function completeSuggestion(
-  quote: string,
-  suggestion: string,
-  part: string | undefined,
-  isStrict = false,
-): string {
+export function completeSuggestion(quote: string, suggestion: string, part: string | undefined): string {
   const texts = `\n  Quoted:    ${JSON.stringify(quote)}\n  Suggested: ${JSON.stringify(suggestion)}\n`;
   if (part === undefined) {
-    if (coversQuote(quote, suggestion) || (!isStrict && looksLikeRewrite(quote, suggestion.trim()))) return suggestion;
+    if (coversQuote(quote, suggestion)) return suggestion;
     throw new UserError(
       `The suggestion may be meant for only part of the quoted text.${texts}Pass --replace with the words that it replaces, or with the whole quote.`,
     );

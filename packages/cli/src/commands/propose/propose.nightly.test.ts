@@ -46,12 +46,12 @@ it("creates a patch that applies cleanly", async () => {
   expect(readFileSync(join(copy, "book/operate/queues.md"), "utf8")).toBe(before.replace(quote, () => "New text."));
 });
 
-it("says that it took a rewritten sentence for the whole quote, and asks with --strict", async () => {
+it("only takes a rewritten sentence for the whole quote with --replace", async () => {
   const thread = buildThread(quote, suggest(`Overall, ${quote.slice(1, -1)}x.`));
-  const { code, output, patch } = await propose(thread);
-  expect([code, output]).toEqual([0, expect.stringContaining("Assumed that the suggestion rewrites the whole quote")]);
+  expect((await propose(thread)).code).toBe(2);
+  const { code, patch } = await propose(thread, "--replace", quote);
+  expect(code).toBe(0);
   expect(readFileSync(patch, "utf8")).toMatch(/^\+.*Overall, /mu);
-  expect((await propose(thread, "--strict")).code).toBe(2);
 });
 
 it("adds signed reviews to the ledger and reports unknown chapters", async () => {
@@ -181,7 +181,7 @@ it("patches a command, a table cell, and a passage, and only overrides the handb
     expect([code, output]).toEqual([0, expect.stringContaining(`git -C ${dir} apply`)]);
     expect(spawnSync("git", ["apply", patch], { cwd: dir }).status).toBe(0);
   };
-  await apply("pages/a", "zctl flush --all", "zctl flush --zone a");
+  await apply("pages/a", "zctl flush --all", "zctl flush --zone a", "--replace", "zctl flush --all");
   await apply("pages/a", "Cap it May 15", "Cap it May 22");
   await apply("operate/queues", "At most 200 requests.", "At most 150 requests.");
   expect(readFileSync(page, "utf8")).toBe(text.replace("--all", "--zone a").replace("15", "22"));

@@ -8,7 +8,7 @@ import type { AddCommand } from "../../command-line.ts";
 import { readTextFile } from "../../files.ts";
 import { editionDefault, findEditionDir } from "../../find-edition.ts";
 import { UserError } from "../../terminal.ts";
-import { completeSuggestion, describeAssumption, describeRemovals } from "./complete-suggestion.ts";
+import { completeSuggestion, describeRemovals } from "./complete-suggestion.ts";
 import { findPage, loadEdition } from "./propose-edition.ts";
 import { isReviews, isServiceReviews, proposeReviews, saveServiceReviews } from "./propose-reviews.ts";
 import { proposeText } from "./propose-text.ts";
@@ -18,7 +18,6 @@ interface ProposeOptions {
   readonly output: string;
   readonly post?: string;
   readonly replace?: string;
-  readonly strict?: true;
   readonly edition?: string;
   readonly override?: true;
   readonly force?: true;
@@ -32,7 +31,6 @@ export const addPropose: AddCommand = (program, terminal, _exitStatus, environme
     .requiredOption("-o, --output <file>", "the patch to write, for git apply")
     .option("--post <number>", "the post number (default: the latest post with a suggestion)")
     .option("--replace <words>", "the part of the quoted text that the suggestion replaces")
-    .option("--strict", "require --replace instead of assuming that a rewrite is for the whole quote")
     .option("--edition <dir>", `patch this edition's ledger and pages (default: ${editionDefault})`)
     .option("--override", "change the handbook's text in your edition, instead of in the handbook")
     .option("--force", "overwrite an existing file")
@@ -56,14 +54,13 @@ export const addPropose: AddCommand = (program, terminal, _exitStatus, environme
         throw new UserError("--override needs an edition. Run this in the edition's directory, or pass --edition.");
       const proposal = readProposal(response, source, options, edition);
       await proposeText(proposal, edition, options, terminal);
-      terminal.out(describeChange(proposal, options));
+      terminal.out(describeChange(proposal));
     });
 };
 
-function describeChange({ quote, suggestion }: Proposal, { replace }: ProposeOptions): string {
+function describeChange({ quote, suggestion }: Proposal): string {
   const after = withoutCellMarks(quote, suggestion);
-  const assumption = replace === undefined ? describeAssumption(quote, after) : "";
-  return `- ${JSON.stringify(quote)}\n+ ${JSON.stringify(after)}\n${describeRemovals(quote, after)}${assumption}`;
+  return `- ${JSON.stringify(quote)}\n+ ${JSON.stringify(after)}\n${describeRemovals(quote, after)}`;
 }
 
 const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
@@ -73,7 +70,7 @@ const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
 function readProposal(
   data: unknown,
   source: string,
-  { post, replace, strict }: ProposeOptions,
+  { post, replace }: ProposeOptions,
   edition?: EditionBook,
 ): Proposal {
   const thread = isRecord(data) && isRecord(data["thread"]) ? data["thread"] : data;
@@ -117,7 +114,7 @@ function readProposal(
     quote,
     block: typeof value === "string" ? value : undefined,
     offset: typeof start === "number" ? start : undefined,
-    suggestion: completeSuggestion(quote, suggestion, replace, strict),
+    suggestion: completeSuggestion(quote, suggestion, replace),
     part: replace === undefined ? undefined : { quote: replace, suggestion },
   };
 }
