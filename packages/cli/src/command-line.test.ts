@@ -81,11 +81,9 @@ describe("run", () => {
     expect(await runCli(...raft, "--mutant", "half-elects")).toEqual(expected);
   });
 
-  it("exits with 1 on a violation only with --exit-code", async () => {
-    const mutant = [...raft, "--mutant", "half-elects"];
-    expect((await runCli(...mutant)).code).toBe(0);
-    expect((await runCli(...mutant, "--exit-code")).code).toBe(1);
-    expect((await runCli(...raft, "--exit-code")).code).toBe(0);
+  it("exits with 1 on a violation", async () => {
+    expect((await runCli(...raft, "--mutant", "half-elects")).code).toBe(1);
+    expect((await runCli(...raft)).code).toBe(0);
   });
 });
 

@@ -8,12 +8,7 @@ const verdict: ExitCodes = { 0: "no violation", 1: "a property is violated", 2: 
 /** Exit codes by command, where they differ from `defaultCodes`. */
 const exitCodes: Readonly<Record<string, ExitCodes>> = {
   "": { 0: "success", 1: "a check failed", 2: unknown },
-  run: {
-    ...defaultCodes,
-    0: "the run finished, regardless of its verdicts",
-    1: "with --exit-code, a property is violated",
-    2: `${badInput}; with --exit-code, also unknown`,
-  },
+  run: { ...verdict, 0: "every property holds, or the experiment only has metrics" },
   check: { ...verdict, 0: "the history satisfies the model", 1: "it violates the model" },
   test: { 0: "passed", 1: "failed", 2: "unknown or an internal error", 254: "invalid input, as in Maelstrom" },
   database: {

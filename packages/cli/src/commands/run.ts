@@ -27,7 +27,6 @@ import { getExitCode } from "./property-verdict.ts";
 interface RunOptions {
   readonly param?: Readonly<Record<string, string>>;
   readonly mutant?: string;
-  readonly exitCode?: true;
   readonly seed: string;
   readonly runs: string;
   readonly timeout: string;
@@ -51,7 +50,6 @@ export function addRun(program: Command, terminal: Terminal, exitStatus: ExitSta
     .option("-s, --seed <number>", "the random seed; the same seed reproduces the same run", "1")
     .option("-r, --runs <number>", "number of runs to average metrics over, starting at --seed", defaultRuns)
     .option("--timeout <seconds>", "time limit per run for a custom system", "15")
-    .option("--exit-code", "exit with 1 if a property is violated, or 2 if a verdict is unknown")
     .option("--json", "print the verdicts, metrics, parameters, seed, and trace hash as JSON")
     .option("-h, --help", "show help, including the experiment's parameters if you name one")
     .action(async (id: string | undefined, options: RunOptions) => {
@@ -71,10 +69,9 @@ export function addRun(program: Command, terminal: Terminal, exitStatus: ExitSta
       const runs = parseInteger("--runs", options.runs, 1, 10_000);
       const result = experiment.run(values, seed);
       const estimates = estimateMetrics(experiment, values, seed, result, runs);
-      if (options.exitCode === true) {
-        const verdicts = Object.values(result.verdicts).map(({ verdict }) => verdict);
-        exitStatus.code = getExitCode(...verdicts);
-      }
+      const verdicts = Object.values(result.verdicts).map(({ verdict }) => verdict);
+      // An experiment that only has metrics is a report, so there's nothing for it to fail.
+      if (verdicts.length > 0) exitStatus.code = getExitCode(...verdicts);
       if (options.json === true) {
         terminal.out(
           `${JSON.stringify({ experiment: id, seed, parameters: values, ...result, metricsOverRuns: estimates }, null, 2)}\n`,
