@@ -189,7 +189,8 @@ it("runs, checks, simulates, and shrinks", () => {
   );
   writeFileSync(
     join(dir, "history.edn"),
-    "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n",
+    "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n" +
+      "{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type :ok :f :read :value 1}\n",
   );
   expect(runFieldbook("check", "history.edn", "--model", "register")).toMatchObject({ code: 0 });
   expect(runFieldbook("simulate", repoPath("docs", "examples", "shop.yaml"), "-r", "1")).toMatchObject({
