@@ -326,7 +326,7 @@ export const createDrillFileReader = (names: FaultNames): Reader<DrillFile> =>
       looks: optional(recordOf("looks", panel, 0), "Documents to read and people to ask.", "none"),
       actions: optional(
         recordOf("actions", createPlayerActionReader(names)),
-        "The older format: actions that replace the palette.",
+        "The drill's own actions, which replace the palette.",
         "the palette",
       ),
       formerly: optional(
