@@ -7,7 +7,7 @@ import type { Results } from "./table.ts";
 const read = (...path: string[]): string => readFileSync(repoPath(...path), "utf8");
 const results = JSON.parse(read("bench", "results.json")) as Results;
 
-it("has the table that `npm run bench:table` generates from results.json", () => {
+it("has the tables that `npm run bench:table` generates from results.json", () => {
   const readme = read("bench", "README.md");
   expect(readme).toContain(results.commit);
   expect(withResults(readme, results)).toBe(readme);
@@ -18,7 +18,12 @@ it("shows a missed target as missed", () => {
   const row = { bench: "ring", description: "five nodes", unit: "messages/s", ours, ratio: ours };
   const text = formatResults({ ...results, rows: [{ ...row, bar: { kind: "min", value: 5 } }] });
   expect(text).toContain("0 of 1 targets met");
-  expect(text).toMatch(/4\.00× +\| ≥ 5× +\| \*\*missed\*\*/);
+  expect(text).toMatch(/4\.00× +\| ≥5×, \*\*missed\*\*/);
+});
+
+it("rejects a page that leaves out a benchmark", () => {
+  const page = "<!-- results ring -->\n<!-- /results -->\n";
+  expect(() => withResults(page, results)).toThrow("No table has raft,");
 });
 
 it("says which rows come from an earlier run", () => {

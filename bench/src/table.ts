@@ -30,25 +30,25 @@ function formatNumber(value: number): string {
 
 const formatRatio = (value: number): string => `${value.toFixed(value < 10 ? 2 : 1)}×`;
 
-/** Formats the median with its range: "3.02M (2.91M to 3.10M)". */
-const formatMedianWithRange = ({ median, min, max }: Summary, format: (value: number) => string): string =>
-  min === max ? format(median) : `${format(median)} (${format(min)} to ${format(max)})`;
+/** Formats the range of the repetitions, as in " (2.91M-3.10M)". It's empty for a single measurement. */
+const formatRange = ({ min, max }: Summary): string =>
+  min === max ? "" : ` (${formatNumber(min)}-${formatNumber(max)})`;
 
-function formatCells(row: Row): readonly string[] {
-  const { bench, description, unit, ours, peer, ratio, bar } = row;
-  const met = meetsTarget(row);
-  return [
-    bench,
-    description,
-    `${formatMedianWithRange(ours, formatNumber)}${unit === "%" ? "" : " "}${unit}`,
-    peer === undefined ? "" : `${peer.name}: ${formatNumber(peer.measured.median)}`,
-    ratio === undefined ? "" : formatMedianWithRange(ratio, formatRatio),
-    bar === undefined ? "" : `${bar.kind === "min" ? "≥" : "≤"} ${bar.value}${ratio === undefined ? "" : "×"}`,
-    met === undefined ? "" : met ? "met" : "**missed**",
-  ];
+function formatTarget(row: Row): string {
+  const { bar, ratio } = row;
+  if (bar === undefined) return "";
+  const target = `${bar.kind === "min" ? "≥" : "≤"}${bar.value}${ratio === undefined ? "" : "×"}`;
+  return meetsTarget(row) === true ? target : `${target}, **missed**`;
 }
 
-const resultsHeader = ["Benchmark", "Measurement", "Fieldbook", "Peer", "Ratio", "Target", "Result"];
+const columns: Readonly<Record<string, (row: Row) => string>> = {
+  Measurement: ({ bench, description }) => `\`${bench}\`: ${description}`,
+  Fieldbook: ({ ours, unit, ratio }) =>
+    `${formatNumber(ours.median)}${/^[%/]/.test(unit) ? "" : " "}${unit}${ratio === undefined ? formatRange(ours) : ""}`,
+  "Compared with": ({ peer }) => (peer === undefined ? "" : `${peer.name}: ${formatNumber(peer.measured.median)}`),
+  Ratio: ({ ratio }) => (ratio === undefined ? "" : `${formatRatio(ratio.median)}${formatRange(ratio)}`),
+  Target: formatTarget,
+};
 
 /** Formats a table whose columns also line up in a terminal. */
 export function formatMarkdownTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -59,8 +59,17 @@ export function formatMarkdownTable(header: readonly string[], rows: readonly (r
   return [header, widths.map((width) => "-".repeat(width)), ...rows].map(format).join("");
 }
 
-/** Formats the results as Markdown that also reads well in a terminal. */
-export function formatResults({ machine, version, commit, date, rows, missing, earlier = {} }: Results): string {
+/** Formats rows as a table, without the columns that none of them uses. */
+function formatRows(rows: readonly Row[]): string {
+  const used = Object.entries(columns).filter(([, format]) => rows.some((row) => format(row) !== ""));
+  return formatMarkdownTable(
+    used.map(([name]) => name),
+    rows.map((row) => used.map(([, format]) => format(row))),
+  );
+}
+
+/** Counts the targets, and says which run each benchmark is from and what's missing. */
+function formatSummary({ machine, version, commit, date, rows, missing, earlier = {} }: Results): string {
   const latest = `version ${version} (commit \`${commit}\`) on ${date}`;
   const runs = Map.groupBy(new Set(rows.map(({ bench }) => bench)), (bench) => earlier[bench] ?? latest);
   const targets = rows.flatMap((row) => meetsTarget(row) ?? []);
@@ -68,10 +77,12 @@ export function formatResults({ machine, version, commit, date, rows, missing, e
     `${targets.filter((met) => met).length} of ${targets.length} targets met. The latest run used ${machine.processor}, ` +
       `${machine.cores} cores, and Node ${machine.node}.\n`,
     ...[...runs].map(([run, benches]) => `From ${run}: ${benches.join(", ")}.\n`),
-    formatMarkdownTable(resultsHeader, rows.map(formatCells)),
     ...missing.map((reason) => `Not measured: ${reason}\n`),
   ].join("\n");
 }
+
+/** Formats the results as Markdown that also reads well in a terminal. */
+export const formatResults = (results: Results): string => `${formatSummary(results)}\n${formatRows(results.rows)}`;
 
 /** Replaces the rows of the benchmarks in a partial run and records where the other rows come from. */
 export function mergeResults(stored: Results, partial: Results, order: readonly string[]): Results {
@@ -89,6 +100,22 @@ export function mergeResults(stored: Results, partial: Results, order: readonly 
   };
 }
 
-/** Replaces the generated part of `bench/README.md`. */
-export const withResults = (readme: string, results: Results): string =>
-  readme.replace(/(?<=<!-- results -->\n).*(?=<!-- \/results -->)/s, () => `\n${formatResults(results)}\n`);
+/**
+ * Replaces the generated parts of `bench/README.md`. `<!-- results -->` starts the summary, and
+ * `<!-- results ring raft -->` starts a table of those benchmarks.
+ *
+ * @throws Error if a benchmark is in no table, since that would hide its misses
+ */
+export function withResults(readme: string, results: Results): string {
+  const unlisted = new Set(results.rows.map(({ bench }) => bench));
+  const updated = readme.replaceAll(/<!-- results(.*?) -->\n.*?<!-- \/results -->/gs, (_, list: string) => {
+    const names = list.split(" ");
+    for (const name of names) unlisted.delete(name);
+    const text =
+      list === "" ? formatSummary(results) : formatRows(results.rows.filter(({ bench }) => names.includes(bench)));
+    return `<!-- results${list} -->\n\n${text}\n<!-- /results -->`;
+  });
+  if (unlisted.size > 0)
+    throw new Error(`No table has ${[...unlisted].join(", ")}. Add each to a "results" comment in bench/README.md.`);
+  return updated;
+}

@@ -1,4 +1,4 @@
-// Regenerates the results table in bench/README.md from bench/results.json. Given a file with a partial run, it first
+// Regenerates the results tables in bench/README.md from bench/results.json. Given a file with a partial run, it first
 // merges that run into results.json.
 import { readFileSync, writeFileSync } from "node:fs";
 import { repoPath } from "../../tools/shared/paths.mjs";
