@@ -25,10 +25,13 @@ it("gives every accepted difference a case and a reason", () => {
 
 it("only has upgrade steps for recorded command lines", () => {
   const { invocations } = readOwnRecording();
-  expect(upgrades.flatMap((upgrade) => upgrade.cases).filter((name) => !(name in invocations))).toEqual([]);
+  const names = upgrades.flatMap((upgrade) => upgrade.cases);
+  expect(names.filter((name) => !(name in invocations || name in cases))).toEqual([]);
 });
 
 it("won't record this checkout over a released version", () => {
+  // Once the version has changed, the script would really replace the recording.
+  expect(readRecording().release).toBe(manifest.version);
   const script = join(import.meta.dirname, "record.ts");
   const { status, stderr } = spawnSync(process.execPath, [script], { encoding: "utf8" });
   expect([status, stderr]).toEqual([1, expect.stringContaining(`${manifest.version} is already recorded`)]);
