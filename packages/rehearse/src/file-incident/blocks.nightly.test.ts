@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { listMissingPackages } from "../sandbox/programs.ts";
-import { block, fix, sql, withFault } from "./play.fixture.ts";
+import { block, fix, play, sql, withFault } from "./play.fixture.ts";
 
 const canRun = process.platform === "linux" && listMissingPackages(["postgres", "pgbouncer"]).length === 0;
 
@@ -68,6 +68,20 @@ describe.skipIf(!canRun)("a file's setup and check", { concurrent: true, timeout
       expect.stringContaining("1 row in orders"),
       expect.stringContaining("50 rows in order_lines"),
     ]);
+  });
+
+  it("protects a setup's order whatever its ref is, including its status, while other clients write", async () => {
+    const setup = sql(`ALTER TABLE orders ALTER ref DROP NOT NULL;
+      INSERT INTO orders (ref, customer) VALUES ('web900000', 77), ('cart-1', 77), (NULL, 77);
+      SELECT pg_sleep(2);`);
+    const playWithTraffic = (statement: string) =>
+      play(rewind + block("setup", setup), `~~~sh\n${advance}\n${sql(statement)}\n~~~`, true);
+    const [harmless, harmful] = await Promise.all([
+      playWithTraffic("UPDATE orders SET cents = cents;"),
+      playWithTraffic("UPDATE orders SET status = 'canceled' WHERE customer = 77;"),
+    ]);
+    expect([harmless.verdict, harmless.changes, harmless.unchecked]).toEqual(["passed", [], undefined]);
+    expect(harmful.checks.find(({ name }) => name === "other rows")!.saw).toContain("3 rows in orders");
   });
 
   it("doesn't blame the player for a setup's job that keeps changing its orders", async () => {

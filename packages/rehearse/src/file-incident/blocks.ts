@@ -8,6 +8,7 @@ import { formatList } from "../screens/wrap.ts";
 import { formatCount } from "../postgres-stack/checks.ts";
 import type { Baseline } from "../postgres-stack/rules/baseline.ts";
 import { readRows, readTables } from "../postgres-stack/rules/read-state.ts";
+import { toKey } from "../postgres-stack/rules/rows.ts";
 import {
   findTableUse,
   omitClientData,
@@ -33,10 +34,15 @@ export interface Blocks {
 interface System extends Servers {
   readonly baseline: Baseline;
   recordHealthy(tableUse?: TableUse): Promise<Baseline>;
+  /** Lists the ref of every order that a client has sent, including any that's still in flight. */
+  listSentRefs(): Promise<readonly string[]> | readonly string[];
 }
 
 /** A baseline holds about 200,000 rows, which leaves room for the ones that are written during play. */
 const maxSetupRows = 100_000;
+
+/** This has room for the clients' orders, so a setup that reaches it is rejected for having too many rows. */
+const maxListedOrders = 110_000;
 
 export function listBlocks(file: IncidentFile, settings: string): Blocks {
   const toBlock = (kind: ScriptKind, script: IncidentScript): Block => ({ ...script, kind, path: file.path, settings });
@@ -69,13 +75,12 @@ async function readSetupOrders(system: System, orders: readonly OrderKeys[]) {
   return withOrders && (await readRows(system, "db1", withOrders));
 }
 
-/** Lists the orders that aren't among the `earlier` ones. Past the limit, it stops at enough to reject the setup. */
-async function listNewOrders(
-  system: System,
-  earlier: readonly OrderKeys[] = [],
-): Promise<readonly OrderKeys[] | undefined> {
-  const refs = new Set(earlier.map(({ ref }) => ref));
-  return (await readOrderKeys(system, maxSetupRows * 1.02 + refs.size))?.filter(({ ref }) => !refs.has(ref));
+/** Lists the orders that weren't there before the setup, and that no client has sent since. */
+async function listSetupOrders(system: System, earlier: readonly OrderKeys[]) {
+  const stored = await readOrderKeys(system, maxListedOrders);
+  const sent = await system.listSentRefs();
+  const otherRefs = new Set([...earlier.map(({ ref }) => ref), ...sent.map(toKey)]);
+  return stored?.filter(({ ref }) => !otherRefs.has(ref));
 }
 
 /**
@@ -94,9 +99,9 @@ export async function setUp(
     return;
   }
   const existing = await readWrites(system);
-  const earlierOrders = await listNewOrders(system);
+  const earlierOrders = await readOrderKeys(system, maxListedOrders);
   const output = await requireBlock(system.sandbox, block);
-  const orders = earlierOrders && (await listNewOrders(system, earlierOrders));
+  const orders = earlierOrders && (await listSetupOrders(system, earlierOrders));
   const ordersAtStart = orders && (await readSetupOrders(system, orders));
   const start = await readWrites(system);
   const { ok, saw } = await checkService();

@@ -103,6 +103,11 @@ export class Shop {
     return [...this.#earlierOrders, ...this.client.acknowledged].filter(isKept);
   }
 
+  /** Lists the refs of the client's requests, including the one in flight. */
+  listSentRefs(): readonly string[] {
+    return Array.from({ length: this.client.requests.length + 1 }, (_, index) => `web${index + 1}`);
+  }
+
   /** Places one of the first 1,000 orders again after it was deleted. The grade then expects only the new row. */
   async placeAgain(ref: string, customer: number): Promise<void> {
     const placed = await this.sql("db1", `SELECT place_order('${ref}', ${customer})`);

@@ -66,6 +66,11 @@ export class WebStack implements Servers {
     return runQuery(this.sandbox, host, sql, timeoutSeconds);
   }
 
+  /** Lists the refs of the orders that customers have started. */
+  async listSentRefs(): Promise<readonly string[]> {
+    return Array.from({ length: await this.world.set({}) }, (_, order) => `web${order}`);
+  }
+
   async recordHealthy(tableUse?: TableUse): Promise<Baseline> {
     this.#baseline = await Baseline.recordHealthy(this, this.customers, undefined, tableUse);
     return this.#baseline;

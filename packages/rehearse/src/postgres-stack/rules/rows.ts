@@ -1,5 +1,6 @@
 // Compares the rows that the shop's clients leave alone.
 import { pluralize } from "@fieldbook/kernel/internal";
+import { createHash } from "node:crypto";
 
 export interface Table {
   readonly name: string;
@@ -9,7 +10,10 @@ export interface Table {
 }
 
 /** Returns SQL for a short hash of a column in the row `_json`. Unlike the column's value, it needs no quoting. */
-export const selectKey = (column: string): string => `left(md5(_json ->> '${column}'), 16)`;
+export const selectKey = (column: string): string => `left(md5(coalesce(_json ->> '${column}', '')), 16)`;
+
+/** Returns the hash that `selectKey` gives a value. */
+export const toKey = (value: string): string => createHash("md5").update(value).digest("hex").slice(0, 16);
 
 const formatFilter = (only: Table["only"]): string =>
   only === undefined ? "" : ` WHERE ${selectKey(only.column)} = ANY ('{${only.keys.join(",")}}')`;

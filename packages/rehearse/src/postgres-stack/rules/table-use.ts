@@ -7,20 +7,22 @@ import type { Table } from "./rows.ts";
 /** The tables that clients update or delete from. Orders are compared with the client's record instead. */
 const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
 
-/** Clients update the stock, loyalty points, and an order's status. An event that's resent is still the same event. */
+/**
+ * Clients update the stock and loyalty points. A trigger sets `updated_at` on any update, even a new column's backfill.
+ * An event that's resent is still the same event.
+ */
 const volatileColumns = new Set([
   "stock.on_hand",
   "customers.loyalty",
-  "orders.status",
   "orders.updated_at",
   "outbox.position",
   "outbox.created_at",
 ]);
 
-/** An order's `ref` and `id`, as `selectKey` hashes them. The web stack's orders have no `id`. */
+/** An order's `ref` and `id`, as `selectKey` hashes them. */
 export interface OrderKeys {
   readonly ref: string;
-  readonly id: string | undefined;
+  readonly id: string;
 }
 
 const updatedTables = new Set(["stock", "customers"]);
@@ -42,7 +44,7 @@ export const stockTableUse: TableUse = { created: [], changing: [], growing: [] 
 function findSetupRows(table: string, orders: readonly OrderKeys[]): Table["only"] {
   if (orders.length === 0) return undefined;
   if (table === "orders") return { column: "ref", keys: orders.map(({ ref }) => ref) };
-  return table === "order_lines" ? { column: "order_id", keys: orders.flatMap(({ id }) => id ?? []) } : undefined;
+  return table === "order_lines" ? { column: "order_id", keys: orders.map(({ id }) => id) } : undefined;
 }
 
 export const omitClientData = (
@@ -58,12 +60,13 @@ export const omitClientData = (
     return [{ name, columns: columns.filter((column) => !volatileColumns.has(`${name}.${column}`)), only }];
   });
 
-/** Lists up to `limit` orders, apart from the running clients'. Returns `undefined` if the query fails. */
+/** Lists up to `limit` orders, apart from the carts that traffic.ts adds. Returns `undefined` if the query fails. */
 export async function readOrderKeys(servers: Servers, limit: number): Promise<readonly OrderKeys[] | undefined> {
   const select = `SELECT concat_ws(' ', ${selectKey("ref")}, ${selectKey("id")})
-    FROM orders _row, to_jsonb(_row) _json WHERE _json ->> 'ref' !~ '^(web[0-9]|cart-)' LIMIT ${limit}`;
+    FROM orders _row, to_jsonb(_row) _json
+    WHERE concat_ws(' ', _json ->> 'status', _json ->> 'ref') !~ '^cart cart-[0-9a-f]{32}$' LIMIT ${limit}`;
   const rows = await servers.query("db1", `${prepareSession} ${select}`, 60);
-  return rows?.map((row) => row.split(" ")).map(([ref = "", id]) => ({ ref, id }));
+  return rows?.map((row) => row.split(" ")).map(([ref = "", id = ""]) => ({ ref, id }));
 }
 
 /** The number of rows that have ever been written to a table. */
