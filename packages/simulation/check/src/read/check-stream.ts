@@ -126,7 +126,6 @@ class LineReader {
     this.#order.record(process, event, location);
     if (!this.#order.isChronological)
       throw new HistoryError("this event is out of order. Sort the stream by index or time", location);
-    this.#order.assertSortable();
     if (kind === undefined || !types.includes(kind)) {
       throw new HistoryError("an event's type must be invoke, ok, fail, or info", location);
     }

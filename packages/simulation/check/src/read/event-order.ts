@@ -90,7 +90,7 @@ export class FileOrder {
   /** True unless indexes or timestamps contradict the file order. */
   get isChronological(): boolean {
     if (this.isIndexed) return this.#indexAscends;
-    return !this.isTimed || this.#timeAscends;
+    return this.#timeAscends && (this.isTimed || this.#indexAscends);
   }
 
   /** True if only the file order separates some events with equal times, so that the verdict may depend on it. */
@@ -100,7 +100,7 @@ export class FileOrder {
 
   /** @throws HistoryError if some events' times or indexes contradict the file order, and the rest can't be sorted. */
   assertSortable(): void {
-    if (this.isIndexed || this.isTimed || (this.#timeAscends && this.#indexAscends)) return;
+    if (this.isIndexed || this.isTimed || this.isChronological) return;
     const [field, location] = this.#timeAscends ? ["index", this.#firstUnindexed] : ["time", this.#firstUntimed];
     throw new HistoryError(
       `this event has no valid ${field}, so the events can't be sorted, and the others are out of order. ` +

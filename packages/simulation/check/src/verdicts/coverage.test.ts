@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { models } from "../models/models.ts";
 import { checkRegisterStream } from "../read/check-stream.ts";
 import { judgeText, modelNames } from "./judge-text.ts";
 import type { Question } from "./judge-text.ts";
@@ -21,6 +22,11 @@ const unknownCases: readonly (readonly [name: string, text: string, says: string
     "no operation succeeded",
   ],
   ["every read timed out", write + operation("read", "nil", "", "info"), "No read succeeded"],
+  [
+    "a bank only has transfers",
+    operation("transfer", "{:from 0, :to 1, :amount 5}") + operation("read", "nil", "", "info"),
+    "No read succeeded",
+  ],
   ["transactions only write", operation("txn", "[[:append 1 1]]"), "No read succeeded"],
   ["every transaction failed", operation("txn", "[[:append 1 1]]", "", "fail"), "no operation succeeded"],
   ["the results are in another field", write + operation("read", "nil", ":result 2"), "No read has a result"],
@@ -78,6 +84,12 @@ it.for(warningCases)("passes %j with the warning %j", ([text, warning, question]
   expect(recorded.warnings.join("\n")).toContain(warning);
 });
 
+it("only needs a read for a custom model if the history attempts one", () => {
+  const model = { name: "./mine.ts", model: models.register };
+  const judge = (text: string): string => judgeText(text, { model }).verdict.verdict;
+  expect([judge(write), judge(write + operation("read", "nil", "", "info"))]).toEqual(["holds", "unknown"]);
+});
+
 const addKey = (key: string, text: string): string => text.replaceAll(":process 0,", `:process 0, :key ${key},`);
 
 it.each([
@@ -112,5 +124,8 @@ it("doesn't pass a stream whose times show that it's out of order", async () => 
   const at = (time: number, text: string): string => text.replaceAll(":process 0,", `:process 0, :time ${time},`);
   await expect(checkRegisterStream([at(2, read("nil")), at(1, write)])).rejects.toThrow(
     "Line 3: this event is out of order",
+  );
+  await expect(checkRegisterStream([read("nil"), at(2, read("nil")), at(1, write)])).rejects.toThrow(
+    "Line 5: this event is out of order",
   );
 });

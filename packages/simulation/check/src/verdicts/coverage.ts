@@ -26,6 +26,7 @@ const blindWrites = new Set([
   "decrement",
   "enqueue",
   "push",
+  "transfer",
 ]);
 
 export const recordResultsHint =
@@ -44,7 +45,8 @@ const hasNoResult = ({ output }: Operation): boolean => output === undefined;
 /**
  * Finds operations that any system would pass, so that they aren't silently counted as checked.
  *
- * @param isCustomModel Whether the user wrote the model, in which case a `write` or an `add` may check its result.
+ * @param isCustomModel Whether the user wrote the model. Its `write` or `add` may check its own result, so the history
+ *   only needs a successful read if it attempts one.
  */
 export function computeCoverage(history: History, isCustomModel: boolean): Coverage {
   if (history.length === 0)
@@ -54,7 +56,8 @@ export function computeCoverage(history: History, isCustomModel: boolean): Cover
   }
   const successfulQueries = history.filter(({ f, outcome }) => outcome === "ok" && queries.has(f));
   const missingResults = successfulQueries.filter(hasNoResult);
-  if (!isCustomModel && history.every(isBlindOrUnsuccessful))
+  const needsRead = !isCustomModel || history.some(({ f }) => queries.has(f));
+  if (needsRead && history.every(isBlindOrUnsuccessful))
     return { warnings: [], vacuousReason: noReads, hasOnlyWrites: true };
   if (missingResults.length === 0) return { warnings: [] };
   const names = [...new Set(missingResults.map(({ f }) => f))].join(" or ");
