@@ -83,7 +83,7 @@ export async function runBacktest(
     ...history.warnings,
     "Metrics need all their failures in errors, and incidents need resolved_at.",
   ]);
-  assertResolved([accountFor("SLO setting", unapplied, () => unresolved("not applied"))], options, [...unapplied]);
+  assertResolved([accountFor("setting", unapplied, () => unresolved("not applied"))], options, [...unapplied]);
   if (options.notSummed !== true) assertNotSummed(listCounters(backtest));
   const notes = [...warnings, ...history.warnings, ...assess.collectHistoryWarnings(backtest)];
   const { verdict, summary } = judgeBacktest(replays, rules, selection.skipped);
@@ -104,9 +104,9 @@ export async function runBacktest(
 /** Reads the SLOs and alerting rules. `unapplied` has the warnings about settings that could change a verdict. */
 function readChecks(files: readonly string[]) {
   const texts = readTextFiles(files);
-  const warnings = new Set<string>();
   const unapplied = new Set<string>();
-  const allGroups = readAlertRules(texts, (warning) => void warnings.add(warning));
+  const allGroups = readAlertRules(texts, (warning) => void unapplied.add(warning));
+  const warnings = new Set(unapplied);
   const hasAlerts = allGroups.some(({ rules }) => rules.some(({ kind }) => kind === "alert"));
   const objectives = readObjectives(texts, hasAlerts, (warning, isUnapplied) => {
     warnings.add(warning);

@@ -100,6 +100,14 @@ it.each(["--skip", "--slo"])("rejects a misspelled name in %s", async (flag) => 
   expect([code, err]).toEqual([2, expect.stringContaining('no SLO or alert "Dwon". Choose one of: Down.')]);
 });
 
+it("has no verdict if it ignores a key that could change when an alert fires", async () => {
+  const misspelled = [{ ...rules[0], For: "1h" }];
+  const message = expect.stringContaining('Ignored "For"') as string;
+  expect(await backtest(misspelled)).toMatchObject({ code: 2, err: message });
+  expect(await backtest(misspelled, history, "--skip-unread")).toMatchObject({ code: 0, out: message });
+  expect(await backtest({ groups: [{ rules, concurrency: 2 }] })).toMatchObject({ code: 0 });
+});
+
 it("has no verdict on a partial response", async () => {
   const partial = writeTempFile("partial.json", JSON.stringify({ isPartial: true, data: { result } }));
   expect(await backtest(rules, partial)).toMatchObject({ code: 2, err: expect.stringContaining("partial") as string });

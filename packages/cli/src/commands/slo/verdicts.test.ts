@@ -128,9 +128,8 @@ describe("an alerting rule", () => {
     ]);
   });
 
-  it("reports keys and series that it ignored", async () => {
-    const { warnings } = await backtest({ expr: buildErrorRateQuery("5m"), For: "5m" });
-    expect(warnings).toContain('Ignored "For"');
+  it("reports series that it ignored", async () => {
+    const { warnings } = await backtest({ expr: buildErrorRateQuery("5m") });
     expect(warnings).toContain("No query uses 4 of 6 series");
   });
 

@@ -139,16 +139,20 @@ function parseIndicator(indicator: Entry, objective: Entry, lookup: ObjectLookup
   const threshold = spec.at("thresholdMetric");
   if (ratio.at("raw").exists) {
     const raw = findQuery(ratio.at("raw"), lookup);
+    const isFailure = ratio.at("rawType").text() === "failure";
     if (raw === undefined) return namedSeries;
     const mean = readQuery(raw, "avg_over_time").rate;
-    const isFailure = ratio.at("rawType").text() === "failure";
     return { badShare: isFailure ? mean : `1 - (${mean})`, events: undefined, silenceIsGood: false };
   }
   if (ratio.exists)
     return parseRatio(ratio, ratio.at("counter").value === false ? "sum_over_time" : "increase", lookup);
   if (!threshold.exists) return indicator.reject("The SLO has no indicator.", "Add ratioMetric: or thresholdMetric:.");
   const query = findQuery(threshold, lookup);
-  if (query === undefined) return namedSeries;
+  if (query === undefined) {
+    // The history's table has already compared each event with the threshold.
+    for (const key of ["op", "value"]) objective.at(key).accept();
+    return namedSeries;
+  }
   // A sample is bad if it fails the SLO's comparison.
   const opposites: Readonly<Record<string, string>> = { lt: ">=", lte: ">", gt: "<=", gte: "<" };
   const opposite = opposites[objective.at("op").text() ?? ""];

@@ -75,7 +75,13 @@ const windows = [
 function readAlerts(document: Entry, target: number, minutes: number): readonly BudgetAlert[] {
   const alerting = document.at("spec", "alerting");
   if (alerting.at("absent").value === true) alerting.at("absent").warn("Alerts on absent metrics aren't included.");
-  if (alerting.at("disabled").value === true || alerting.at("burnrates").value === false) return [];
+  alerting.at("absentName").accept();
+  alerting.at("severities", "absent").accept();
+  const isDisabled = alerting.at("disabled").value === true || alerting.at("burnrates").value === false;
+  if (isDisabled) {
+    alerting.accept();
+    return [];
+  }
   const scaleWindow = (windowMinutes: number): number => Math.max(1, Math.round((windowMinutes * minutes) / 40_320));
   const prefix = "pyrra.dev/";
   const propagateLabels = (labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>

@@ -6,6 +6,9 @@ import type { TextFile } from "../input/text-file.ts";
 
 const minute = 60_000;
 
+/** Keys for Thanos, Mimir, and vmalert that only affect how rules are run, or where their data comes from. */
+const ignorableKeys = /^(?:partial_response_strategy|source_tenants|tenant|concurrency|debug|update_entries_limit)$/;
+
 /** Reads a duration in ms. "0s" means immediately. */
 function readDurationMs(entry: Entry): number {
   const text = entry.text() ?? "0";
@@ -80,6 +83,7 @@ export const hasAlertRules = (document: Entry): boolean => findGroups(document).
 /**
  * Reads Prometheus alerting and recording rules. The backtest reports a query that isn't PromQL.
  *
+ * @param onWarning Called for each key that's ignored, although it could change when an alert fires.
  * @throws FileError with the invalid line.
  */
 export function readAlertRules(
@@ -91,7 +95,7 @@ export function readAlertRules(
     .flatMap((document) => findGroups(new Entry(document, [], document.data)))
     .map((entry) => {
       const group = readGroup(entry);
-      entry.warnAboutUnreadKeys(/^partial_response_strategy$/);
+      entry.warnAboutUnreadKeys(ignorableKeys);
       for (const warning of entry.warnings) onWarning(warning);
       return group;
     });

@@ -98,6 +98,8 @@ function readAlerts(
   { days, windows }: AlertWindows,
 ): readonly BudgetAlert[] {
   const alerting = slo.at("alerting");
+  // These only describe the alerts, and they're often left in when both are disabled.
+  for (const key of ["name", "labels", "annotations"]) alerting.at(key).accept();
   return (["page", "ticket"] as const).flatMap((severity) => {
     const alert = getSnakeOrCamel(alerting, `${severity}_alert`);
     if (alert.at("disable").value === true) {
