@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { loadAllCommands } from "../../packages/cli/src/command-reference.ts";
 import { fieldbookCommand } from "../../packages/cli/src/fieldbook.fixture.ts";
-import { listAcceptedDifferences, renamedKeys } from "./accepted.ts";
+import { listAcceptedDifferences, renamedKeys, upgradeArguments } from "./accepted.ts";
 import { assertRan } from "./assert-ran.ts";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
@@ -25,7 +25,7 @@ describe("a released command line keeps its exit code, JSON keys, and identifier
   for (const [name, testCase] of Object.entries(cases)) {
     const title = testCase.needs === undefined ? name : `${name} (needs ${testCase.needs.join(" and ")})`;
     it.skipIf(!isRunnable(testCase)).concurrent(title, async () => {
-      const run = await runCase(fieldbookCommand, testCase);
+      const run = await runCase(fieldbookCommand, testCase, (args) => upgradeArguments(name, args));
       runs.set(name, run);
       assertRan(run.stderr);
       const differences = listDifferences(recording.cases[name]!, run.summary, renamedKeys);

@@ -106,13 +106,17 @@ async function requestPaths(port: number, paths: readonly string[], hasExited: (
 /** Only catches hangs. */
 const timeoutMs = 600_000;
 
+/** Applies the changelog's steps to a command line. */
+type Upgrade = (args: readonly string[]) => readonly string[];
+
 async function runLine(
   [program, ...prefix]: Cli,
   { run, stdin, get }: Case,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
+  upgrade: Upgrade = (args) => args,
 ) {
   const port = run.includes("{port}") ? await findFreePort() : 0;
-  const args = splitArguments(run.replace("{port}", String(port)));
+  const args = upgrade(splitArguments(run.replace("{port}", String(port))));
   const child = spawn(program, [...prefix, ...args], { ...options, signal: AbortSignal.timeout(timeoutMs) });
   child.stdin.end(stdin);
   const finished = Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
@@ -123,7 +127,7 @@ async function runLine(
   return { exit: child.exitCode, stdout: responses ?? stdout, stderr };
 }
 
-export async function runCase(cli: Cli, testCase: Case): Promise<Run> {
+export async function runCase(cli: Cli, testCase: Case, upgrade?: Upgrade): Promise<Run> {
   const cwd = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "fieldbook-release-")));
   try {
     const env = buildEnvironment(cwd, testCase);
@@ -136,7 +140,7 @@ export async function runCase(cli: Cli, testCase: Case): Promise<Run> {
       if (file !== undefined) fs.writeFileSync(join(cwd, file), stdout);
       earlierErrors += stderr;
     }
-    const { exit, stdout, stderr } = await runLine(cli, testCase, { cwd, env });
+    const { exit, stdout, stderr } = await runLine(cli, testCase, { cwd, env }, upgrade);
     const readIfWritten = (path: string): string => (fs.existsSync(path) ? fs.readFileSync(path, "utf8") : "");
     const output = testCase.output === undefined ? stdout : readIfWritten(join(cwd, testCase.output));
     return { summary: summarize(exit, output, testCase), stderr: earlierErrors + stderr };
