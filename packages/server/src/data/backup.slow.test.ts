@@ -10,7 +10,7 @@ import { openFieldbookStore as open } from "../open-fieldbook-store.ts";
 import { readPosts, readThread } from "../threads/read-threads.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { editPost, reply, startThread } from "../threads/write-threads.ts";
-import { backUp, move, restore } from "./backup.ts";
+import { backUp, move, readStamp, restore } from "./backup.ts";
 import { describeEachStore } from "./each-store.fixture.ts";
 import { exportThreads, threadAsMarkdown } from "./export-threads.ts";
 import { ownTables } from "./list-tables.ts";
@@ -169,6 +169,21 @@ describe("a backup", () => {
       await expect(restore(file, settings, open)).rejects.toThrow("never overwritten");
       expect(await withStore(settings, snapshotRows)).toEqual(rows);
     });
+  });
+
+  it("has a checksum that covers the end of a large SQLite file with a stamp", async () => {
+    const file = createBackupPath();
+    await withStore(createDataDir(), async (store) => {
+      await repeatReply(store, await reply(store, ada, await populate(store), "Filler. ".repeat(300)), 1_000);
+      await backUp(store, file, { stamp: { team: "ours", takenAt: 1 } });
+    });
+    expect(await readStamp(file)).toEqual({ team: "ours", takenAt: 1 });
+    const bytes = readFileSync(file);
+    const position = bytes.lastIndexOf("Filler.");
+    expect(position).toBeGreaterThan(2 ** 21);
+    bytes[position]! ^= 1;
+    writeFileSync(file, bytes);
+    await expect(restore(file, createDataDir(), open)).rejects.toThrow("its checksum doesn't match");
   });
 
   it("is named in the error if it's missing", async () => {

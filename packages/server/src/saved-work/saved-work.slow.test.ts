@@ -173,6 +173,11 @@ describe("saved work", () => {
       const adasKeys = ["code", "numbers:old"];
       expect(await restoreKeys("monday")).toEqual([adasKeys, ["code"]]);
       expect(await restoreKeys("tuesday")).toEqual([adasKeys, ["code", "numbers:new"]]);
+
+      // Tuesday's backup has Bob's first deletion, which mustn't count as his second.
+      await setKeepsNumbers(store, bob.person.id, false);
+      await backUp(store, join(dir, "wednesday"));
+      expect(await restoreKeys("tuesday")).toEqual([adasKeys, ["code"]]);
     });
 
     it("stays as it is when someone else saves the same keys or withdraws their consent", async () => {

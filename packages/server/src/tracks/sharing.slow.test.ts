@@ -69,6 +69,14 @@ describe("sharing a track", () => {
       expect([await lea.readTable(), await max.readTable()]).toEqual([[bobsRow], [annsRow]]);
     });
 
+    it("shows a check mark that's stored under a page's former name", async () => {
+      const { site, lea } = await startSharing(await open());
+      const [page, ...others] = onCall.steps;
+      const keys = { mark: "fieldbook-step:page:renamed", otherMarks: [page!.keys.mark!] };
+      site.tracks = [{ ...onCall, steps: [{ ...page!, keys }, ...others] }];
+      expect(await lea.readTable()).toEqual([annsRow]);
+    });
+
     it("needs a lead's address to be named and confirmed, and gives its next holder nothing", async () => {
       const { accounts, site, root, lea, ann, bob, confirm } = await startSharing(await open());
       site.tracks = [{ ...onCall, leads: ["bob@example.org"] }];

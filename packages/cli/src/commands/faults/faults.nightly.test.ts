@@ -2,7 +2,7 @@ import { waitFor } from "@fieldbook/processes";
 import { readServiceGraph, simulateGraph } from "@fieldbook/load";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
 import type { AddressInfo, Server } from "node:net";
 import { createServer } from "node:net";
@@ -101,6 +101,17 @@ it.concurrent("replaces its own report, and leaves the directory's other files a
     expect(err).toMatch(/Wrote .*graph\.yaml/);
   }
   expect(readFileSync(notes, "utf8")).toBe("mine");
+});
+
+it.concurrent("doesn't overwrite a graph that was saved during the run", async () => {
+  const config = writeConfig("plain", "requests: GET /\ndependencies: { API_URL: stub }\nwait: 1 s");
+  const output = join(dir, "edited-report");
+  const running = runFieldbook("faults", config, "--only", "timeout", "--output", output);
+  await waitFor("the run starts", () => existsSync(output), { timeoutMs: 60_000 });
+  const graph = writeTempFile("edited-report/graph.yaml", "name: Mine");
+  const { code, err } = await running;
+  expect([code, readFileSync(graph, "utf8")]).toEqual([2, "name: Mine"]);
+  expect(err).toMatch(/Starting the service.*would overwrite/s);
 });
 
 it.concurrent("counts the load that a fallback puts on the same dependency", async () => {

@@ -19,6 +19,7 @@ const tracks = {
       { rehearsal: "full disk" },
       { rehearsal: "redis-full" },
       { rehearsal: "shadow" },
+      { page: "full disk" },
     ],
   },
   start: { title: "Day one", steps: [{ page: "Fail Over.md" }, { rehearsal: "redis-full" }] },
@@ -64,6 +65,8 @@ it("resolves named tracks, keeps check marks and passes under their old keys, an
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/disk~2:"] }],
     ["Our rehearsal", { passPrefixes: ["fieldbook-pass:pages/full-disk:", "fieldbook-pass:pages/disk:"] }],
     ["Rehearsal", { passPrefixes: ["fieldbook-pass:redis-full:"] }],
+    // Another page has its former name now, so a check mark under that name isn't this page's.
+    ["Our page", { mark: "fieldbook-step:page:full disk" }],
   ]);
   expect(course.tracks[0]!.steps[2]!.rehearsal).toMatchObject({
     command: "npx --no-install fieldbook rehearse 'locked table'",
