@@ -30,8 +30,8 @@ export const exceptions: readonly Exception[] = [
   },
   {
     commands: ["edition test"],
-    lacks: ["passing", "failing"],
-    because: "The recorded release doesn't have it, so there's no result to compare with until the next recording.",
+    lacks: ["passing"],
+    because: "A pass takes about a minute on real servers, so only the nightly tests run one.",
   },
 ];
 

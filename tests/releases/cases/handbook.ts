@@ -16,6 +16,8 @@ const team = { inputs: storedData("data"), env: { FIELDBOOK_DATA: "{dir}/team" }
 const restore = "data restore first-release.sqlite";
 const restored = { inputs: storedData("data"), before: [restore] };
 
+const quotedStep = "Raise the barrier by hand before you restart the lane controller.";
+
 export const handbookCases: Cases = {
   "drill-fair": checkDrill("fair.drill.yaml"),
   "drill-harmless": checkDrill("harmless.drill.yaml"),
@@ -39,11 +41,12 @@ export const handbookCases: Cases = {
   "edition-verify-missing": { run: "edition verify missing --json" },
   "edition-check": { inputs: storedData("edition"), run: "edition check ours" },
   "edition-check-missing": { run: "edition check missing" },
+  "edition-test-no-incident": { inputs: "edition-test", run: "edition test . --json" },
   "edition-build-missing": { run: "edition build missing -o site" },
 
   "propose-rewritten-sentence": {
     inputs: storedData("edition"),
-    run: "propose rewritten-sentence.json --edition ours -o fix.patch",
+    run: `propose rewritten-sentence.json --edition ours --replace '${quotedStep}' -o fix.patch`,
     output: "fix.patch",
     patterns: { changes: /^[+-]\w.*/gm },
   },
