@@ -17,7 +17,7 @@ const buildHistory = (value: number): CheckedHistory => ({
 const [valid, anomalous] = [buildHistory(1), buildHistory(2)];
 const withAbortedRead: CheckedHistory = {
   ...valid,
-  events: valid.events.with(-1, { process: 1, type: "fail", f: "read", value: null }),
+  events: valid.events.with(3, { process: 1, type: "fail", f: "read", value: null }),
 };
 
 const createResult = (changes: Partial<Result>): Result => ({
