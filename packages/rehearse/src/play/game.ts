@@ -8,7 +8,7 @@ import type { GradedCheck } from "../grade.ts";
 import type { AnyIncident, IncidentEvent } from "../incident.ts";
 import { getComplication, Rehearsal, settingsFile } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
-import { checkControl, planPlayedControl } from "../runbook/control.ts";
+import { Control, planPlayedControl } from "../runbook/control.ts";
 import { readWorkedSolution, solutionFile } from "../runbook/read-runbook.ts";
 import { writeFile } from "../sandbox/write-file.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
@@ -40,6 +40,9 @@ interface GameOptions extends RehearsalOptions {
   readonly getWidth: () => number;
 }
 
+/** After this long, a game's control starts alongside it, so that the player doesn't have to wait as long again. */
+const controlDelayMs = 30_000;
+
 /** Whether a grade differs from what doing nothing would get. That always fails, and never causes damage. */
 export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
   combineVerdicts(checks) !== "failed" ||
@@ -53,6 +56,9 @@ export class Game {
   readonly #rehearsal: Rehearsal;
   readonly #seed: number;
   readonly #hasTraffic: boolean;
+  /** A team's own incident can end by itself, as when a lock is released, and that mustn't earn a pass. */
+  readonly #control: Control | undefined;
+  #controlTimer: NodeJS.Timeout | undefined;
   /** The state of the hosts when play began, from fingerprint.sh. */
   #fingerprint = "";
   #hintsTaken = 0;
@@ -63,6 +69,7 @@ export class Game {
     this.#rehearsal = rehearsal;
     this.#seed = seed;
     this.#hasTraffic = hasTraffic;
+    this.#control = incident.file === undefined ? undefined : new Control(incident, { hasTraffic });
   }
 
   /**
@@ -87,6 +94,7 @@ export class Game {
       await rehearsal.client.waitForCurrentResult();
       game.#fingerprint = await game.#readFingerprint();
       rehearsal.restartTimeline();
+      game.#controlTimer = setTimeout(() => void game.#control?.start(), controlDelayMs).unref();
       return game;
     } catch (error) {
       await rehearsal.stop();
@@ -130,6 +138,8 @@ export class Game {
 
   /** Grades the attempt. It changes the servers, so it can't be repeated. */
   async grade(onStage?: (stage: string) => void): Promise<GameResult> {
+    // Starting servers takes CPU time that the grade needs.
+    clearTimeout(this.#controlTimer);
     const hasChangedHosts = (await this.#readFingerprint()) !== this.#fingerprint;
     const checks = await this.#rehearsal.grade(onStage);
     const { changes, unchecked, diagnosis, events } = this.#rehearsal;
@@ -140,19 +150,18 @@ export class Game {
     return { seed: this.#seed, hasTraffic: this.#hasTraffic, ...result, isRevealed: hasTried || this.#hasSeenCause };
   }
 
-  stop(): Promise<void> {
-    return this.#rehearsal.stop();
+  async stop(): Promise<void> {
+    clearTimeout(this.#controlTimer);
+    await Promise.all([this.#rehearsal.stop(), this.#control?.stop()]);
   }
 
-  /** A team's own incident can end by itself, as when a lock is released, and that mustn't earn a pass. */
   async #confirmPass(timeline: Timeline, onStage?: (stage: string) => void): Promise<readonly GradedCheck[]> {
-    const incident = this.#incident;
-    if (incident.file === undefined) return [];
+    if (this.#control === undefined) return [];
     const plan = planPlayedControl(timeline);
-    if (typeof plan !== "number") return plan === undefined ? [] : [gradeCheck(incident, plan, false)];
+    if (typeof plan !== "number") return [gradeCheck(this.#incident, plan, false)];
     onStage?.("checking that doing nothing fails");
-    await this.stop();
-    return [await checkControl(incident, plan, { hasTraffic: this.#hasTraffic })];
+    await this.#rehearsal.stop();
+    return [await this.#control.check(plan)];
   }
 
   /** Returns the next hint. After the last one, they start over. */

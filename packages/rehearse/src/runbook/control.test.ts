@@ -5,8 +5,8 @@ import { planPlayedControl } from "./control.ts";
 const plan = (text: string, recoveredAt: number, at = 5) =>
   planPlayedControl({ commands: [{ at, text }], recoveredAt } as Partial<Timeline> as Timeline);
 
-it("runs a control unless the player worked for over a minute", () => {
-  expect([plan("fix-it", 20), plan("ls", 90), plan("fix-it", 600, 590)]).toEqual([20, 90, undefined]);
+it("has the control wait until the time that service came back", () => {
+  expect([plan("fix-it", 20), plan("ls", 90), plan("fix-it", 600, 590)]).toEqual([20, 90, 600]);
 });
 
 it("allows for a few lucky requests just before the fix", () => {

@@ -8,6 +8,7 @@ import type { GradedCheck } from "../grade.ts";
 import type { AnyIncident, Check } from "../incident.ts";
 import { Rehearsal } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
+import { readClock } from "../timeline/requests.ts";
 
 const control = { name: "control", consequence: "The runbook may not be what restored service." };
 
@@ -29,9 +30,6 @@ export function judgeControl(checks: readonly GradedCheck[], seconds: number): C
   return { ...control, ok: undefined, saw };
 }
 
-/** A player who works on the fix for longer than this doesn't have to wait as long again for a control. */
-const maxPlayedSeconds = 60;
-
 /** If only some requests were failing, the streak that ends an outage can start this long before its fix. */
 const luckySeconds = 10;
 
@@ -39,8 +37,8 @@ const luckySeconds = 10;
 const isIdle = ({ text }: TimelineCommand): boolean =>
   /^(?:clear|exit|help|hint|status|true|sleep [\d.]+|[\s;])*$/u.test(text);
 
-/** Decides how to confirm a player's pass: with a control that waits this many seconds, with a check, or not at all. */
-export function planPlayedControl({ commands, recoveredAt }: Timeline): number | Check | undefined {
+/** Returns the seconds that a control has to wait to confirm a player's pass, or the check if it can't be confirmed. */
+export function planPlayedControl({ commands, recoveredAt }: Timeline): number | Check {
   const lastAttempt = commands.findLast(
     (command) => !isIdle(command) && command.at <= (recoveredAt ?? Infinity) + luckySeconds,
   );
@@ -48,30 +46,50 @@ export function planPlayedControl({ commands, recoveredAt }: Timeline): number |
     const saw = "service came back before you ran any command, so the fault ends by itself";
     return { ...control, ok: undefined, saw };
   }
-  return recoveredAt !== undefined && Math.min(recoveredAt, lastAttempt.at) <= maxPlayedSeconds
-    ? recoveredAt
-    : undefined;
+  return recoveredAt ?? lastAttempt.at;
 }
 
-async function gradeWaiting(incident: AnyIncident, seconds: number, options: RehearsalOptions) {
-  const rehearsal = await Rehearsal.start(incident, 0, options);
-  try {
-    await sleep(seconds * 1000);
-    return await rehearsal.grade();
-  } finally {
-    await rehearsal.stop();
+/** A second run of an incident, in its own sandbox, which nobody fixes. */
+export class Control {
+  readonly #incident: AnyIncident;
+  readonly #options: RehearsalOptions;
+  #run: Promise<PromiseSettledResult<Rehearsal>> | undefined;
+
+  constructor(incident: AnyIncident, options: RehearsalOptions) {
+    this.#incident = incident;
+    this.#options = options;
   }
-}
 
-export async function checkControl(
-  incident: AnyIncident,
-  seconds: number,
-  options: RehearsalOptions,
-): Promise<GradedCheck> {
-  try {
-    return gradeCheck(incident, judgeControl(await gradeWaiting(incident, seconds, options), seconds), false);
-  } catch (error) {
-    if (!isUserError(error)) throw error;
-    return gradeCheck(incident, withoutVerdict(error.message.split("\n")[0]!), false);
+  /** Starts the run ahead of `check`, which then has less to wait for and reports any error. Call `stop` afterward. */
+  start(): Promise<PromiseSettledResult<Rehearsal>> {
+    this.#run ??= Promise.allSettled([Rehearsal.start(this.#incident, 0, this.#options)]).then(([run]) => run);
+    return this.#run;
+  }
+
+  /** Grades the run once its fault is at least this many seconds old, and then stops it. */
+  async check(minSeconds: number): Promise<GradedCheck> {
+    try {
+      return gradeCheck(this.#incident, await this.#judge(minSeconds), false);
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      return gradeCheck(this.#incident, withoutVerdict(error.message.split("\n")[0]!), false);
+    } finally {
+      await this.stop();
+    }
+  }
+
+  async stop(): Promise<void> {
+    const run = await this.#run;
+    if (run?.status === "fulfilled") await run.value.stop();
+  }
+
+  async #judge(minSeconds: number): Promise<Check> {
+    const run = await this.start();
+    if (run.status === "rejected") throw run.reason;
+    const rehearsal = run.value;
+    const age = rehearsal.recorder.sincePage(readClock());
+    const seconds = Math.max(age, minSeconds);
+    await sleep((seconds - age) * 1000);
+    return judgeControl(await rehearsal.grade(), seconds);
   }
 }
