@@ -119,6 +119,9 @@ it.each([
   ["!!! note\n\n    ```sh fault stored\n    false\n    ```", 11],
   ["```sql fault check\nSELECT 1\n```", 9],
   ["```sh check\nfalse\n```", 9],
+  ["```sh fualt check\nfalse\n```", 9],
+  ["```sh fault-check\nfalse\n```", 9],
+  ["```sh id=last check\nfalse\n```", 9],
   ["- ```bash Setup\n  false\n  ```", 9],
 ])("rejects a block that would never run: %j", (text, line) => {
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));
@@ -131,6 +134,7 @@ it.each([
   "````md\n```sh fault check\nfalse\n```\n````",
   "<!--\n```sh check\nfalse\n```\n-->",
   "```http request\nGET /\n```",
+  '```sh id=check title="Run the check"\ntrue\n```',
 ])("ignores a block that's commented out or quoted: %j", (text) => {
   expect(parseIncidentFile(playable + text, "a.md").check).toBeUndefined();
 });

@@ -202,14 +202,15 @@ export const hasUnreadScript = (file: MarkdownFile): boolean =>
     .split("\n")
     .some((text, index) => (anyFence.test(text) || optionalFence.test(text)) && !isAccountedFor(index + 1, file));
 
-/** Rejects `sh check` where its author meant `sh fault check`. */
+/** Rejects `sh check`, `sh check fault`, or `sh fualt check` where its author meant `sh fault check`. */
 function assertHasFaultMarker(node: Code, path: string): void {
-  const [name, value] = listFenceAttributes(node)[0] ?? [];
-  const kind = markers.find((marker) => marker === name?.toLowerCase());
-  if (kind === undefined || value !== undefined || !shellLanguages.has(node.lang?.toLowerCase() ?? "")) return;
+  if (isFaultBlock(node) || !shellLanguages.has(node.lang?.toLowerCase() ?? "")) return;
+  const words = listFenceAttributes(node).flatMap(([name, value]) => (value === undefined ? name.toLowerCase() : []));
+  const kind = markers.find((marker) => words.includes(marker) || words.includes(`fault-${marker}`));
+  if (kind === undefined) return;
   throw new ContentError(
     { path, line: node.position?.start.line ?? 1 },
-    `This ${kind} block isn't marked "fault", so it would never run.`,
+    `This ${kind} block's marker doesn't start with the word "fault", so it would never run.`,
     `Mark it "sh fault ${kind}". If it's only an example, mark it "sh".`,
   );
 }
