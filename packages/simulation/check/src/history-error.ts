@@ -22,7 +22,7 @@ export class HistoryError extends UserError {
 }
 
 // Most histories have one operation per line, so column 1 isn't worth printing.
-const formatLocation = ({ line, column }: TextLocation): string =>
+export const formatLocation = ({ line, column }: TextLocation): string =>
   column === 1 ? `Line ${line}` : `Line ${line}, column ${column}`;
 
 /** Creates an error at a character offset. */

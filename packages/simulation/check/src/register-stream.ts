@@ -8,7 +8,7 @@ export interface StreamedEvent {
   readonly process: number;
   /** For an invocation, whether it's a write. */
   readonly isWrite?: boolean;
-  readonly key?: Value;
+  readonly key?: Value | undefined;
   /** The value to write for an invocation, or the value read for an `ok`. */
   readonly value?: Value | undefined;
 }
@@ -41,7 +41,6 @@ export class RegisterStream {
   readonly #registers = new Map<ValueKey, Map<ValueKey, Zone>>();
   readonly #pending = new Map<number, PendingOperation>();
   #time = 0;
-  operations = 0;
 
   constructor(initial: Value = null) {
     this.#initial = initial;
@@ -78,12 +77,21 @@ export class RegisterStream {
     return `${pair} would each have to be written before the other to explain process ${event.process}'s operation.`;
   }
 
+  /** Returns an independent copy, to continue with another order of events. */
+  clone(): RegisterStream {
+    const copy = new RegisterStream(this.#initial);
+    for (const [key, zones] of this.#registers)
+      copy.#registers.set(key, new Map([...zones].map(([id, zone]) => [id, { ...zone }])));
+    for (const [process, operation] of this.#pending) copy.#pending.set(process, operation);
+    copy.#time = this.#time;
+    return copy;
+  }
+
   isPending(process: number): boolean {
     return this.#pending.has(process);
   }
 
   #call({ process, isWrite = false, key = null, value = null }: StreamedEvent): void {
-    this.operations += 1;
     const id = valueKey(key);
     let zones = this.#registers.get(id);
     if (zones === undefined) {

@@ -2,17 +2,17 @@ import { HistoryError, LocationFinder } from "../history-error.ts";
 import type { TextLocation } from "../history-error.ts";
 import type { Value } from "../history.ts";
 import { register } from "../models/register.ts";
-import { RegisterStream } from "../register-stream.ts";
 import type { StreamedEvent } from "../register-stream.ts";
 import { recordResultsHint } from "../verdicts/coverage.ts";
 import { grouped } from "../verdict.ts";
 import type { SearchOptions } from "../verdict.ts";
 import type { HistoryEvent } from "./event.ts";
-import { FileOrder } from "./event-order.ts";
+import { describeTimeConflict, FileOrder } from "./event-order.ts";
 import { requireOperation, parseName, splitKey } from "./fields.ts";
 import { Processes } from "./processes.ts";
 import { readEdn } from "./read-edn.ts";
 import { readJson } from "./read-json.ts";
+import { StreamOrders } from "./stream-orders.ts";
 import { Timestamps } from "./timestamp.ts";
 
 export interface StreamOptions {
@@ -38,7 +38,8 @@ const maxLineLength = 1 << 24;
 
 /**
  * Checks registers for linearizability while streaming the history, so it can be larger than memory. It takes EDN or
- * JSON events, one per line, in chronological order. Values must be unique for each key.
+ * JSON events, one per line, in chronological order. Values must be unique for each key. If the events have indexes or times, it reads
+ * on after a violation, because a later line may show that the stream is out of order.
  *
  * @param chunks Pieces of the text. They may be split anywhere.
  * @throws HistoryError with the line number.
@@ -60,41 +61,65 @@ export async function checkRegisterStream(
     }
     if (rest.length > maxLineLength) throw new HistoryError("a stream needs one event per line; this line is too long");
     const limitReached = options.isOver?.(`Checked ${grouped(reader.operations)} operations`) ?? false;
-    if (reader.message !== undefined)
-      return { verdict: "violated", message: reader.message, operations: reader.operations };
+    if (reader.hasFinalViolation) return reader.finish();
     if (limitReached === false) continue;
     const message = `The ${limitReached === true ? "time" : limitReached} limit was reached after ${grouped(reader.operations)} operation${reader.operations === 1 ? "" : "s"}.`;
     return { verdict: "unknown", message, operations: reader.operations };
   }
   reader.read(rest);
-  const { message, operations, hasResults } = reader;
-  if (message === undefined && !hasResults) {
-    return { verdict: "unknown", message: "Nothing to check: no read returned a result.", operations };
-  }
-  if (message === undefined && reader.lacksResults) {
-    return { verdict: "unknown", message: `Not every successful read has a result. ${recordResultsHint}`, operations };
-  }
-  return message === undefined ? { verdict: "holds", operations } : { verdict: "violated", message, operations };
+  return reader.finish();
 }
 
 /** Reads complete lines and records the first contradiction. */
 class LineReader {
-  readonly #registers: RegisterStream;
+  readonly #orders: StreamOrders;
   readonly #model: typeof register;
   readonly #processes = new Processes();
   readonly #order = new FileOrder(new Timestamps());
   #lines = 0;
-  message: string | undefined;
-  hasResults = false;
-  lacksResults = false;
+  /** The processes that have an open operation. */
+  readonly #pending = new Set<number>();
+  #hasResults = false;
+  #lacksResults = false;
+  operations = 0;
 
   constructor({ initial = null, keyed = false }: StreamOptions) {
-    this.#registers = new RegisterStream(initial);
+    this.#orders = new StreamOrders(initial);
     this.#model = { ...register, keyed };
   }
 
-  get operations(): number {
-    return this.#registers.operations;
+  /** True if there's a violation that no later line can call into question. */
+  get hasFinalViolation(): boolean {
+    return this.#orders.violation !== undefined && !this.#orders.hasTimes && !this.#order.isIndexed;
+  }
+
+  finish(): StreamVerdict {
+    this.#orders.flush();
+    const { operations } = this;
+    const { violation } = this.#orders;
+    const whyUnknown =
+      this.#explainTimeConflict() ?? (violation === undefined ? this.#explainMissingResults() : undefined);
+    if (whyUnknown !== undefined) return { verdict: "unknown", message: whyUnknown, operations };
+    return violation === undefined
+      ? { verdict: "holds", operations }
+      : { verdict: "violated", message: violation, operations };
+  }
+
+  /** Returns undefined if the index and the time lead to the same verdict. */
+  #explainTimeConflict(): string | undefined {
+    const { timeConflict, isTimed } = this.#order;
+    const { violation, timeOrderResult } = this.#orders;
+    if (timeConflict === undefined) return undefined;
+    if (!isTimed || timeOrderResult === "unsortable")
+      return describeTimeConflict(timeConflict, "the stream can't be checked in time order");
+    if ((violation === undefined) === (timeOrderResult === "holds")) return undefined;
+    const [byIndex, byTime] = violation === undefined ? ["passes", "fails"] : ["fails", "passes"];
+    return describeTimeConflict(timeConflict, `the history ${byIndex} in index order but ${byTime} in time order`);
+  }
+
+  #explainMissingResults(): string | undefined {
+    if (!this.#hasResults) return "Nothing to check: no read returned a result.";
+    return this.#lacksResults ? `Not every successful read has a result. ${recordResultsHint}` : undefined;
   }
 
   read(text: string): void {
@@ -119,17 +144,17 @@ class LineReader {
 
   #handleEvent(event: HistoryEvent, location: TextLocation): void {
     const { process: name, type, f, key: explicitKey, value: rawValue } = event;
-    if (this.message !== undefined) return;
+    if (this.hasFinalViolation) return;
     const kind = type === undefined ? undefined : parseName(type)?.toLowerCase();
     const process = this.#processes.resolveNumber(name, kind === "invoke", location);
     if (process === undefined) return;
-    this.#order.record(process, event, location);
+    const { timestamp } = this.#order.record(process, event, { ...location, line: location.line + this.#lines });
     if (!this.#order.isChronological)
       throw new HistoryError("this event is out of order. Sort the stream by index or time", location);
     if (kind === undefined || !types.includes(kind)) {
       throw new HistoryError("an event's type must be invoke, ok, fail, or info", location);
     }
-    if (kind !== "invoke" && !this.#registers.isPending(process)) {
+    if (kind !== "invoke" && !this.#pending.delete(process)) {
       throw new HistoryError(
         `process ${process} completes an operation it never invoked. Add the invoke event`,
         location,
@@ -140,14 +165,13 @@ class LineReader {
     const { key, value } = hasValue
       ? splitKey(this.#model, "write", explicitKey, rawValue, location)
       : { key: explicitKey, value: undefined };
-    if (kind === "ok" && !isWrite && value !== undefined) this.hasResults = true;
-    if (kind === "ok" && !isWrite && value === undefined) this.lacksResults = true;
-    this.message = this.#registers.add({
-      type: kind as StreamedEvent["type"],
-      process,
-      isWrite,
-      value,
-      ...(key === undefined ? {} : { key }),
-    });
+    if (kind === "ok" && !isWrite && value !== undefined) this.#hasResults = true;
+    if (kind === "ok" && !isWrite && value === undefined) this.#lacksResults = true;
+    if (kind === "invoke") {
+      this.#pending.add(process);
+      this.operations += 1;
+    }
+    if (this.#order.timeConflict !== undefined) this.#orders.fork();
+    this.#orders.add({ type: kind as StreamedEvent["type"], process, isWrite, value, key }, timestamp);
   }
 }

@@ -2,11 +2,7 @@ import type { Value } from "../history.ts";
 import { parseStepKind } from "../transactions/step.ts";
 import type { EventCollector } from "./event-collector.ts";
 import type { ClientEvent } from "./event-order.ts";
-import { parseName } from "./fields.ts";
 import type { RecordedHistory } from "./recorded-history.ts";
-
-export const isInvocation = ({ event }: ClientEvent): boolean =>
-  parseName(event.type ?? null)?.toLowerCase() === "invoke";
 
 /** Returns a transaction's steps as they were invoked. Anything else is left for the collector to reject. */
 const withoutResults = (steps: Value | undefined): Value | undefined =>

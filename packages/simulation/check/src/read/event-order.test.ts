@@ -66,19 +66,6 @@ test("a log with the newest line first is reversed", () => {
   expect(getVerdict(byTime.toReversed().join("\n"))).toBe("holds");
 });
 
-test("the index takes precedence over the time, with a warning", () => {
-  const text = write([
-    [0, "invoke", "write", 1, { index: 0, time: 10 }],
-    [1, "invoke", "read", null, { index: 1, time: 9 }],
-    [0, "ok", "write", 1, { index: 2, time: 20 }],
-    [1, "ok", "read", 1, { index: 3, time: 30 }],
-  ]);
-  expect(readHistory(text, { model: "register" }).warnings).toEqual([
-    "In index order, time goes backward once, first on line 2. The index was used. " +
-      "Remove it if it was added after concatenating logs.",
-  ]);
-});
-
 test("the order is unknown if a process's clock goes backward", () => {
   const text = write([
     [0, "invoke", "write", 1, { time: 100 }],

@@ -1,6 +1,7 @@
-import { HistoryError } from "../history-error.ts";
+import { formatLocation, HistoryError } from "../history-error.ts";
 import type { TextLocation } from "../history-error.ts";
 import type { HistoryEvent } from "./event.ts";
+import { isInvocation } from "./fields.ts";
 import { compareTimestamps } from "./timestamp.ts";
 import type { Timestamp, Timestamps } from "./timestamp.ts";
 
@@ -39,7 +40,11 @@ export class FileOrder {
   #timeAscends = true;
   /** The first location where time goes backward. */
   #firstBackwardStep: TextLocation | undefined;
-  #backwardSteps = 0;
+  /** The latest time of any call so far, and of any return. */
+  #latestCall: Timestamp = -Infinity;
+  #latestReturn: Timestamp = -Infinity;
+  /** The first call that's timed before an earlier line's return, or return that's timed before an earlier line's call. */
+  #firstInversion: TextLocation | undefined;
   #timeAdvances = false;
   /** True if a return and another process's next call have the same time. */
   #hasEqualTimes = false;
@@ -64,11 +69,14 @@ export class FileOrder {
     return { process, event, location, index, timestamp };
   }
 
-  #recordTime(timestamp: Timestamp, process: number, { type }: HistoryEvent, location: TextLocation): void {
+  #recordTime(timestamp: Timestamp, process: number, event: HistoryEvent, location: TextLocation): void {
     this.#timed += 1;
     const before = this.#latest;
-    const isReturn = type !== ":invoke" && type !== "invoke";
+    const isReturn = !isInvocation(event);
     this.#latest = { timestamp, process, isReturn };
+    if (timestamp < (isReturn ? this.#latestCall : this.#latestReturn)) this.#firstInversion ??= location;
+    if (isReturn && timestamp > this.#latestReturn) this.#latestReturn = timestamp;
+    if (!isReturn && timestamp > this.#latestCall) this.#latestCall = timestamp;
     if (before === undefined) return;
     const order = compareTimestamps(before.timestamp, timestamp);
     if (order !== 0) this.#timeAdvances = true;
@@ -76,7 +84,6 @@ export class FileOrder {
     if (order <= 0) return;
     this.#timeAscends = false;
     this.#firstBackwardStep ??= location;
-    this.#backwardSteps += 1;
   }
 
   get isIndexed(): boolean {
@@ -98,6 +105,15 @@ export class FileOrder {
     return this.#hasEqualTimes && this.#timeAdvances && !this.isIndexed && this.isTimed;
   }
 
+  /**
+   * The first event whose time contradicts the index in a way that could change a verdict. Swapping two calls or two
+   * returns can't, and that accounts for most of the backward steps in Jepsen's histories.
+   */
+  get timeConflict(): TextLocation | undefined {
+    if (!this.isIndexed) return undefined;
+    return this.isTimed ? this.#firstInversion : this.#firstBackwardStep;
+  }
+
   /** @throws HistoryError if some events' times or indexes contradict the file order, and the rest can't be sorted. */
   assertSortable(): void {
     if (this.isIndexed || this.isTimed || this.isChronological) return;
@@ -113,14 +129,14 @@ export class FileOrder {
     if (!this.isIndexed && !this.isTimed && this.#indexed + this.#withTimeField > 0) {
       return ["Not every event has a valid index or time, so both were ignored and events were read in file order."];
     }
-    if (this.#firstBackwardStep === undefined || !this.isIndexed) return [];
-    const times = this.#backwardSteps === 1 ? "once" : `${this.#backwardSteps} times`;
-    return [
-      `In index order, time goes backward ${times}, first on line ${this.#firstBackwardStep.line}. The index was used. ` +
-        `Remove it if it was added after concatenating logs.`,
-    ];
+    return [];
   }
 }
+
+/** Explains why a history whose index and time disagree has no verdict. */
+export const describeTimeConflict = (location: TextLocation, consequence: string): string =>
+  `In index order, time goes backward on ${formatLocation(location).toLowerCase()}, and ${consequence}. Remove whichever field is wrong from every ` +
+  'event: "index" if the lines were numbered after concatenating logs, or "time" if the clocks are unreliable.';
 
 /** Events in chronological order. */
 export interface OrderedEvents {
@@ -158,7 +174,10 @@ export function sortEvents(events: readonly ClientEvent[], pairsUp: boolean): Or
   return isTimed ? sortByTime(events, pairsUp) : undefined;
 }
 
-function sortByTime(events: readonly ClientEvent[], pairsUp: boolean): OrderedEvents | undefined {
+/** Sorts events by time, whatever their indexes are. Returns undefined if all the times are equal. */
+export function sortByTime(events: readonly ClientEvent[], pairsUp: boolean): OrderedEvents | undefined {
+  const untimed = events.find(({ timestamp }) => timestamp === undefined);
+  if (untimed !== undefined) throw new HistoryError("this event has no valid time", untimed.location);
   const timestamps = events.map(({ timestamp }) => timestamp!);
   if (timestamps.every((timestamp) => compareTimestamps(timestamps[0]!, timestamp) === 0)) return undefined;
   const descends = timestamps.every(
@@ -186,12 +205,13 @@ function sortByTime(events: readonly ClientEvent[], pairsUp: boolean): OrderedEv
 }
 
 /** Finds the first event whose time is earlier than its process's previous event. */
-function findClockRollback(events: readonly ClientEvent[]): TextLocation | undefined {
+export function findClockRollback(events: readonly ClientEvent[]): TextLocation | undefined {
   const latest = new Map<number, Timestamp>();
   for (const { process, timestamp, location } of events) {
+    if (timestamp === undefined) continue;
     const previous = latest.get(process);
-    if (previous !== undefined && compareTimestamps(previous, timestamp!) > 0) return location;
-    latest.set(process, timestamp!);
+    if (previous !== undefined && compareTimestamps(previous, timestamp) > 0) return location;
+    latest.set(process, timestamp);
   }
   return undefined;
 }

@@ -15,6 +15,12 @@ export function parseName(value: Value): string | undefined {
   return value.startsWith(":") ? value.slice(1) : value;
 }
 
+export function isInvocation({ type = null }: HistoryEvent): boolean {
+  // This runs for every event, so the usual spellings skip the string operations.
+  if (type === ":invoke" || type === "invoke") return true;
+  return type !== ":ok" && type !== "ok" && parseName(type)?.toLowerCase() === "invoke";
+}
+
 /** "a read", "an append". */
 export const withArticle = (f: string): string => `${/^[aeiou]/i.test(f) ? "an" : "a"} ${f}`;
 

@@ -1,13 +1,10 @@
 import { HistoryError } from "../history-error.ts";
-import { models } from "../models/models.ts";
-import { recordsModels } from "../records/records-models.ts";
-import { transactionModels } from "../transactions/transaction-model.ts";
-import { ManyKeysError, OverlapError } from "./fields.ts";
-import { detectFormat } from "./detect-format.ts";
-import { readOrdered } from "./read-ordered.ts";
-import { readSessions } from "./read-sessions.ts";
+import { judgeParsed, resolveModel } from "../verdicts/judge-text.ts";
+import type { ChosenModel } from "../verdicts/consistency.ts";
+import type { ParsedText } from "../verdicts/judge-text.ts";
+import { describeTimeConflict } from "./event-order.ts";
+import { readRecorded } from "./read-recorded.ts";
 import type { ReadOptions, RecordedHistory } from "./recorded-history.ts";
-import { isTransactional } from "./recorded-model.ts";
 
 /**
  * Parses a recorded history and detects its format:
@@ -28,47 +25,27 @@ import { isTransactional } from "./recorded-model.ts";
  * key is in the `key` field or in a `[key value]` pair. Events from non-clients, such as `:nemesis`, are skipped.
  *
  * Events are ordered by index if all have one, otherwise by time (numbers or ISO dates), otherwise by file order.
- * Parsing takes linear time, or O(n log n) if events have to be sorted.
+ * Parsing takes linear time, or O(n log n) if events have to be sorted. If the index and the time disagree, the history
+ * is also checked in both orders, because only one of them can be returned.
  *
- * @throws HistoryError with the line number.
+ * @throws HistoryError with the line number, or if the text is ambiguous in a way that may change the verdict.
  * @example
  * const { history, warnings } = readHistory(text, { model: "cas-register" });
  */
 export function readHistory(text: string, options: ReadOptions): RecordedHistory {
-  try {
-    return readWithModel(text, options);
-  } catch (error) {
-    // In Go, an unset field is 0.
-    if (!(error instanceof OverlapError) || !/"ClientId"/i.test(text) || /"ClientId"\s*:\s*[^0\s]/i.test(text))
-      throw error;
-    const parsedHistory = readWithModel(text, { ...options, hasNoClientIds: true });
-    return {
-      ...parsedHistory,
-      warnings: ["No call has a client ID, so each call was treated as a separate client.", ...parsedHistory.warnings],
-    };
-  }
+  const recorded = readRecorded(text, options);
+  const { timeConflict, limit } = recorded;
+  if (timeConflict === undefined || limit !== undefined) return recorded;
+  const model = findCheckableModel(options.model);
+  const result = model && judgeParsed({ question: { isOver: options.isOver }, model, recorded, text });
+  if (result !== undefined && result.verdict.verdict !== "unknown") return recorded;
+  throw new HistoryError(
+    result?.ambiguity ?? describeTimeConflict(timeConflict, "the verdict may depend on the order"),
+  );
 }
 
-function readWithModel(
-  text: string,
-  { model: modelOrName, ...options }: ReadOptions & { readonly hasNoClientIds?: boolean },
-): RecordedHistory {
-  const model =
-    typeof modelOrName === "string" ? { ...models, ...transactionModels, ...recordsModels }[modelOrName] : modelOrName;
-  const format = detectFormat(text);
-  if (format === "PolySI" || format === "dbcop") {
-    if (isTransactional(model)) return readSessions(text, format);
-    throw new HistoryError(`${format} files contain register transactions. Use the rw-register model.`);
-  }
-  try {
-    return readOrdered(text, format, model, options);
-  } catch (error) {
-    if (!(error instanceof ManyKeysError) || model.partition === undefined) throw error;
-    // This is jepsen.independent's format.
-    const parsedHistory = readOrdered(text, format, { ...model, keyed: true }, options);
-    return {
-      ...parsedHistory,
-      warnings: ["The history has several keys; each is checked separately.", ...parsedHistory.warnings],
-    };
-  }
+/** Returns undefined for a model that only describes how to read operations. */
+function findCheckableModel(model: ReadOptions["model"]): ParsedText["model"] | undefined {
+  if (typeof model === "string") return resolveModel(model, undefined);
+  return "step" in model ? { name: model.name ?? "custom", model: model as ChosenModel["model"] } : undefined;
 }

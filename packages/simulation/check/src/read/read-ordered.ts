@@ -1,17 +1,18 @@
 import { HistoryError, LocationFinder } from "../history-error.ts";
-import { isInvocation, readCompletions } from "./completions-only.ts";
+import type { TextLocation } from "../history-error.ts";
+import { readCompletions } from "./completions-only.ts";
 import { EventCollector } from "./event-collector.ts";
-import { FileOrder, sortEvents } from "./event-order.ts";
+import { FileOrder, findClockRollback, sortByTime, sortEvents } from "./event-order.ts";
 import type { ClientEvent } from "./event-order.ts";
 import type { HistoryEvent, OperationRecord } from "./event.ts";
-import { findOperation, requireOperation, ManyKeysError } from "./fields.ts";
+import { findOperation, isInvocation, requireOperation, ManyKeysError } from "./fields.ts";
 import { Timestamps } from "./timestamp.ts";
 import { OperationCollector } from "./operation-collector.ts";
 import { Processes } from "./processes.ts";
 import { readConsoleLog } from "./read-console-log.ts";
 import { readEdn } from "./read-edn.ts";
 import { readCsv } from "./read-csv.ts";
-import type { HistoryForm, ReadOptions, RecordedHistory } from "./recorded-history.ts";
+import type { HistoryForm, Reading, ReadOptions, RecordedHistory } from "./recorded-history.ts";
 import { readJson } from "./read-json.ts";
 import { isTransactional } from "./recorded-model.ts";
 import type { RecordedModel } from "./recorded-model.ts";
@@ -19,15 +20,19 @@ import { expandBatches } from "./expand-batches.ts";
 import { grouped } from "../verdict.ts";
 import type { Limit } from "../verdict.ts";
 
+export interface ReaderOptions extends Omit<ReadOptions, "model">, Reading {
+  readonly hasNoClientIds?: boolean;
+}
+
 /** Reads a text in a known format and puts its events in chronological order. */
 export function readOrdered(
   text: string,
   format: HistoryForm,
   model: RecordedModel,
-  { equalTimes, isOver, hasNoClientIds }: Omit<ReadOptions, "model"> & { readonly hasNoClientIds?: boolean },
+  options: ReaderOptions,
 ): RecordedHistory {
-  const reader = new HistoryReader(text, format, model, isOver, hasNoClientIds);
-  if (equalTimes === "overlap") return reader.readSorted(undefined);
+  const reader = new HistoryReader(text, format, model, options);
+  if (options.equalTimes === "overlap" || options.byTime === true) return reader.readSorted(undefined);
   let recorded: RecordedHistory;
   try {
     recorded = reader.readInFileOrder();
@@ -38,6 +43,9 @@ export function readOrdered(
   }
   return reader.isInOrder || recorded.limit !== undefined ? recorded : reader.readSorted(undefined);
 }
+
+const withTimeConflict = (recorded: RecordedHistory, timeConflict: TextLocation | undefined): RecordedHistory =>
+  timeConflict === undefined ? recorded : { ...recorded, timeConflict };
 
 /** The number of events between checks of the time and memory limits. */
 const eventsPerLimitCheck = 10_000;
@@ -68,20 +76,11 @@ class HistoryReader {
   readonly #ignoredFields = new Set<string>();
   #order = new FileOrder(new Timestamps());
 
-  readonly #isOver: ReadOptions["isOver"];
+  readonly #options: ReaderOptions;
   #limit: Limit | undefined;
 
-  readonly #hasNoClientIds: boolean | undefined;
-
-  constructor(
-    text: string,
-    format: HistoryForm,
-    model: RecordedModel,
-    isOver: ReadOptions["isOver"],
-    hasNoClientIds?: boolean,
-  ) {
-    this.#hasNoClientIds = hasNoClientIds;
-    this.#isOver = isOver;
+  constructor(text: string, format: HistoryForm, model: RecordedModel, options: ReaderOptions) {
+    this.#options = options;
     this.#text = text;
     this.#model = model;
     this.#format = format;
@@ -98,7 +97,9 @@ class HistoryReader {
     this.#order.assertSortable();
     const { history, warnings } = events.finish();
     const recorded = this.#finish(processes, { history, lines: events.lines }, [...this.#order.warnings, ...warnings]);
-    return this.#order.hasEqualTimes ? { ...recorded, hasEqualTimes: true } : recorded;
+    return this.#order.hasEqualTimes
+      ? { ...recorded, hasEqualTimes: true }
+      : withTimeConflict(recorded, this.#order.timeConflict);
   }
 
   /** @param failure The error from reading the events in file order, if there was one. */
@@ -106,9 +107,14 @@ class HistoryReader {
     const clientEvents: ClientEvent[] = [];
     const { operations, processes } = this.#read((event) => clientEvents.push(event));
     if (operations.size > 0 || clientEvents.length === 0) return this.readInFileOrder();
-    const ordered = sortEvents(clientEvents, failure === undefined);
-    if (isTransactional(this.#model) && !clientEvents.some(isInvocation))
-      return this.#readCompletions(ordered?.events ?? clientEvents, processes);
+    let ordered = sortEvents(clientEvents, failure === undefined);
+    // The index still orders a process's events that have the same time.
+    if (this.#options.byTime === true) ordered = sortByTime(ordered?.events ?? clientEvents, false);
+    if (isTransactional(this.#model) && !clientEvents.some(({ event }) => isInvocation(event))) {
+      const recorded = this.#readCompletions(ordered?.events ?? clientEvents, processes);
+      // Without invocations, only the order within each process counts.
+      return withTimeConflict(recorded, ordered?.by === "index" ? findClockRollback(ordered.events) : undefined);
+    }
     if (ordered === undefined) {
       if (failure !== undefined) throw failure;
       return this.readInFileOrder();
@@ -126,7 +132,8 @@ class HistoryReader {
     }
     const { history, warnings } = events.finish();
     const allWarnings = [...ordered.warnings, ...order.warnings, ...warnings];
-    return this.#finish(processes, { history, lines: events.lines }, allWarnings);
+    const recorded = this.#finish(processes, { history, lines: events.lines }, allWarnings);
+    return withTimeConflict(recorded, order.timeConflict);
   }
 
   #readCompletions(completions: readonly ClientEvent[], { names, skipped, isAnonymous }: Processes): RecordedHistory {
@@ -188,7 +195,7 @@ class HistoryReader {
       const readRecords = this.#format === "CSV" ? readCsv : readJson;
       const skip = this.#skip;
       const ignore = (field: string): void => void this.#ignoredFields.add(field);
-      const hasNoClientIds = this.#hasNoClientIds;
+      const { hasNoClientIds } = this.#options;
       const { name } = this.#model;
       readRecords(this.#text, { model: name, event, operation, skip, ignore, invoked: new Map(), hasNoClientIds });
     }
@@ -203,7 +210,7 @@ class HistoryReader {
 
   /** @throws StopReading if the time or memory limit has been reached. */
   #checkLimits(count: number): void {
-    const limitReached = this.#isOver?.(`Reading: ${grouped(count)} records`) ?? false;
+    const limitReached = this.#options.isOver?.(`Reading: ${grouped(count)} records`) ?? false;
     if (limitReached !== false) throw new StopReading(limitReached === true ? "time" : limitReached);
   }
 

@@ -1,3 +1,4 @@
+import type { TextLocation } from "../history-error.ts";
 import type { History, Value } from "../history.ts";
 import type { ModelName } from "../models/models.ts";
 import type { RecordsModelName } from "../records/records-models.ts";
@@ -20,6 +21,12 @@ export interface ReadOptions {
   readonly isOver?: SearchOptions["isOver"];
 }
 
+/** A way to read an ambiguous text other than the default one. */
+export interface Reading extends Pick<ReadOptions, "equalTimes"> {
+  /** Whether to order events by time even though they have indexes. */
+  readonly byTime?: true;
+}
+
 export interface RecordedHistory {
   readonly history: History;
   readonly form: HistoryForm;
@@ -31,6 +38,8 @@ export interface RecordedHistory {
   readonly warnings: readonly string[];
   /** True if only the file order separates some events from different processes, because their times are equal. */
   readonly hasEqualTimes?: true;
+  /** The first event whose time contradicts the index, if that could change the verdict. The history is in index order. */
+  readonly timeConflict?: TextLocation;
   /** True if the format only orders operations within each process. */
   readonly isUntimed?: true;
   /** True if an untimed history doesn't say which transactions came from the same client either. */

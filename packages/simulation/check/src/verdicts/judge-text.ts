@@ -6,8 +6,8 @@ import { models } from "../models/models.ts";
 import type { ModelName } from "../models/models.ts";
 import { startingWith } from "../models/starting-with.ts";
 import { chooseModel } from "../read/choose-model.ts";
-import { readHistory } from "../read/read-history.ts";
-import type { RecordedHistory } from "../read/recorded-history.ts";
+import { readRecorded } from "../read/read-recorded.ts";
+import type { Reading, RecordedHistory } from "../read/recorded-history.ts";
 import { recordsModels } from "../records/records-models.ts";
 import type { RecordsModelName } from "../records/records-models.ts";
 import type { Anomaly } from "../transactions/anomaly.ts";
@@ -30,9 +30,11 @@ import type { TransactionModelName } from "../transactions/transaction-model.ts"
 import { showValue, valueKey } from "../value.ts";
 import { describeStepLimit, describeResourceLimit, grouped } from "../verdict.ts";
 import type { Limit, SearchOptions } from "../verdict.ts";
+import { compareReadings, isAmbiguous } from "./compare-readings.ts";
 import { consistencies, decide, readConsistency } from "./consistency.ts";
 import type { ChosenModel, Verdict } from "./consistency.ts";
 import { computeCoverage } from "./coverage.ts";
+import type { HistoryVerdict } from "./history-verdict.ts";
 
 export type AnyModelName = ModelName | TransactionModelName | RecordsModelName;
 
@@ -51,23 +53,6 @@ export interface Question extends SearchOptions {
   readonly initial?: Value;
 }
 
-/** The verdict, with everything needed to report it. */
-export interface HistoryVerdict {
-  readonly recorded: RecordedHistory;
-  readonly model: string;
-  /** The sequential model, if the history was checked against one. */
-  readonly chosen?: ChosenModel;
-  /** The consistency model or isolation level that was checked. Absent if the data model has fixed properties. */
-  readonly consistency?: string;
-  /** The descriptions of a pass and of a violation. Without the second, the contradiction speaks for itself. */
-  readonly words: readonly [holds: string, violated?: string];
-  readonly verdict: Verdict;
-  /** For transactions, the results at every isolation level. */
-  readonly transactions?: TransactionsVerdict;
-  /** Set if the verdict is only unknown because no read succeeded. */
-  readonly hasOnlyWrites?: true;
-}
-
 /**
  * Reads a recorded history and checks it, as `fieldbook check` does.
  *
@@ -84,7 +69,7 @@ export interface ParsedText {
   readonly question: Question;
   readonly model: NonNullable<Question["model"]>;
   readonly recorded: RecordedHistory;
-  /** Only present if the history may have to be read again with equal times treated as overlapping. */
+  /** Only present if the history is ambiguous, so that it may have to be read again. */
   readonly text?: string;
 }
 
@@ -113,34 +98,31 @@ function chooseModelFromFullHistory(text: string): AnyModelName | undefined {
   }
 }
 
+/** Replaces a sequential model's name with the model. */
+export const resolveModel = (model: ParsedText["model"], initial: Value | undefined): ParsedText["model"] =>
+  typeof model === "string" ? (findSequentialModel(model, initial) ?? model) : model;
+
 function parseForModel(
   modelOrName: ParsedText["model"],
   text: string,
   question: Question,
-  equalTimes?: "overlap",
+  reading: Reading = {},
 ): ParsedText {
-  const model =
-    typeof modelOrName === "string" ? (findSequentialModel(modelOrName, question.initial) ?? modelOrName) : modelOrName;
-  const parsedHistory = readHistory(text, {
+  const model = resolveModel(modelOrName, question.initial);
+  const recorded = readRecorded(text, {
+    ...reading,
     model: typeof model === "string" ? model : model.model,
-    equalTimes,
     isOver: question.isOver,
   });
-  return { question, model, recorded: parsedHistory, ...(parsedHistory.hasEqualTimes === true ? { text } : {}) };
+  return { question, model, recorded, ...(isAmbiguous(recorded) ? { text } : {}) };
 }
 
 /** The second half of `judgeText`. */
 export function judgeParsed(parsed: ParsedText): HistoryVerdict {
   const { model, text, question } = parsed;
   const result = check(parsed);
-  if (result.verdict.verdict !== "violated" || text === undefined) return result;
-  // A violation doesn't count if it depends on the order of events with equal times.
-  const { verdict } = check(parseForModel(model, text, question, "overlap"));
-  if (verdict.verdict === "violated") return result;
-  const message =
-    `The history fails in the order of its lines, but ${verdict.verdict === "holds" ? "passes" : "may pass"} if events with equal times happened in another order. ` +
-    "Record more precise times, or number the events (index) if the lines are in order.";
-  return { ...result, verdict: { verdict: "unknown", message, steps: 0 } };
+  if (text === undefined) return result;
+  return compareReadings(result, (reading) => check(parseForModel(model, text, question, reading)));
 }
 
 function check({ model, recorded: parsedHistory, question }: ParsedText): HistoryVerdict {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { describeOperation } from "../../describe-operation.ts";
 import { judgeText } from "../../verdicts/judge-text.ts";
-import type { HistoryVerdict } from "../../verdicts/judge-text.ts";
+import type { HistoryVerdict } from "../../verdicts/history-verdict.ts";
 import { assign, logExamples, formatOperation, poll, send } from "../../testing/log-examples.ts";
 import { describeTransaction } from "../../transactions/explain-anomaly.ts";
 
