@@ -73,8 +73,9 @@ describe("the architecture rules", () => {
   });
 });
 
-it("a server without accounts doesn't load the auth library", () => {
-  const visited = new Set(["packages/server/src/main.ts", "packages/server/src/start.ts"]);
+/** Lists the packages that load along with these modules. */
+function listEagerLibraries(...entryPoints: readonly string[]): readonly string[] {
+  const visited = new Set(entryPoints);
   const libraries = new Set<string>();
   for (const path of visited) {
     for (const from of listEagerImports(readFileSync(repoPath(path), "utf8"))) {
@@ -82,8 +83,19 @@ it("a server without accounts doesn't load the auth library", () => {
       else libraries.add(from);
     }
   }
-  expect([...libraries]).toContain("hono");
-  expect([...libraries].filter((name) => name.startsWith("better-auth"))).toEqual([]);
+  return [...libraries];
+}
+
+it("a server without accounts doesn't load the auth library", () => {
+  const libraries = listEagerLibraries("packages/server/src/main.ts", "packages/server/src/start.ts");
+  expect(libraries).toContain("hono");
+  expect(libraries.filter((name) => name.startsWith("better-auth"))).toEqual([]);
+});
+
+it("the content code that pages load has no Markdown or YAML parser", () => {
+  const libraries = listEagerLibraries("packages/content/src/browser.ts");
+  expect(libraries).toContain("stemmer");
+  expect(libraries.filter((name) => /^(?:remark|unified|yaml)/u.test(name))).toEqual([]);
 });
 
 describe("a violation is detected", () => {

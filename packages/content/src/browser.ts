@@ -6,7 +6,6 @@ export type { PlannedQuestion } from "./course/meeting-plan.ts";
 export type { PlannedBridge, PlannedPart, PlannedTakeaway, ShortBookPlan } from "./course/short-book-plan.ts";
 export type { Cue } from "./chapter.ts";
 export type { GraphFile, Incident, Question, QuestionGrading, QuestionResult } from "./parse/markdown.ts";
-export { readMarkdown } from "./parse/markdown.ts";
 export type { ClaimPart, ClaimView, TimeUnit, Tone } from "./parse/claim-view.ts";
 export type { FigureControl } from "./parse/figure-controls.ts";
 export type {
@@ -35,7 +34,6 @@ export { hasResultStore, reuse, useResultStore } from "./reuse.ts";
 export type { ResultGroup, ResultStore } from "./reuse.ts";
 export { findContentError } from "./content-error.ts";
 export { formatNotices } from "./pages/notices.ts";
-export { setBasedOn } from "./editions/based-on.ts";
 export { getBaseQuotes, isOutdated } from "./editions/override.ts";
 export { slugify } from "./parse/block-ids.ts";
 export { sessionLanguages } from "./extract/terminal-session.ts";

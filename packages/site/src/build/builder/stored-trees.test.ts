@@ -1,5 +1,5 @@
 import { useTreeStore } from "@fieldbook/content";
-import { readMarkdown } from "@fieldbook/content/browser";
+import { readMarkdown } from "@fieldbook/content/runbook-steps";
 import { expect, it, onTestFinished } from "vitest";
 import { cacheTrees } from "./stored-trees.ts";
 

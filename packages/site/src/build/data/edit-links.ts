@@ -1,7 +1,6 @@
 /** Links to the editor of the Git host that has an edition's files. */
-import { findBasePin } from "@fieldbook/content";
+import { findBasePin, setBasedOn } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
-import { setBasedOn } from "@fieldbook/content/browser";
 import { queryGit } from "@fieldbook/processes/git";
 import { posix, resolve } from "node:path";
 import { findAnswerSource } from "./answer-source.ts";

@@ -25,7 +25,8 @@ Maelstrom, or Porcupine, to see whether it’s consistent and which operations c
 <input id="history-file" type="file"></p>
 <div class="history-row"><p><label for="history-model">Model</label> <select id="history-model"><option value="">Auto-detect</option>${models}</select></p>
 <p><label for="history-consistency">Check for</label> <select id="history-consistency"><option value="">The strongest guarantee</option>
-<optgroup label="Single operations">${kinds.join("")}</optgroup><optgroup label="Transactions">${levels.join("")}</optgroup></select></p></div>
+<optgroup label="Single operations">${kinds.join("")}</optgroup><optgroup label="Transactions">${levels.join("")}</optgroup></select></p>
+<p><label for="history-keys">Keys</label> <select id="history-keys"><option value="">Auto-detect</option><option value="single">Single key</option></select></p></div>
 <p class="history-row"><button type="button" class="history-run">Check</button>
 <button type="button" data-example="register">Example: stale read</button>
 <button type="button" data-example="transactions">Example: write skew</button>
@@ -43,7 +44,7 @@ Maelstrom, or Porcupine, to see whether it’s consistent and which operations c
 <tr><td><code>type</code></td><td><code>invoke</code> for the request, then <code>ok</code> (it succeeded), <code>fail</code> (it had no effect), or <code>info</code> (unknown, such as a timeout).</td></tr>
 <tr><td><code>f</code></td><td>The operation, such as <code>read</code>, <code>write</code>, <code>cas</code>, or <code>txn</code>.</td></tr>
 <tr><td><code>value</code></td><td>The value written, or the value that a read returned.</td></tr>
-<tr><td><code>key</code></td><td>Optional. Each key is checked separately.</td></tr>
+<tr><td><code>key</code></td><td>Optional. Each key is checked separately. If another field could be the key but is only a label, choose “Single key.”</td></tr>
 </tbody></table></div>
 <p>JSON and EDN use the same fields. <a href="/docs/reference/check/">The manual</a> covers every format and model, and
 <a href="/consistency-map/">the consistency map</a> explains each guarantee.</p>

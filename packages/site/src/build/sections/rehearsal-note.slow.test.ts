@@ -1,9 +1,9 @@
 import { bookDir } from "@fieldbook/book/dir";
 import { listAnswerPages, renderChapter, renderOrdinaryPage } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { listSearchEntries, readMarkdown, splitMarkdown } from "@fieldbook/content/browser";
+import { listSearchEntries, splitMarkdown } from "@fieldbook/content/browser";
 import { listRehearsals } from "@fieldbook/content/rehearsals";
-import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/runbook-steps";
+import { computeStepsDigest, parseRunbookSteps, readMarkdown } from "@fieldbook/content/runbook-steps";
 import { expect, it } from "vitest";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { listAllRehearsalOffers } from "../data/rehearsals.ts";
