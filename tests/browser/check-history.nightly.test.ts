@@ -25,6 +25,28 @@ describe.skipIf(whyNoChromium !== undefined)("the history checker page", () => {
     });
   });
 
+  it("asks whether a field is the key, and keeps the answer in a link", async () => {
+    const history = "process,type,f,value,node\n0,invoke,write,1,a\n0,ok,write,1,a\n1,invoke,read,,b\n1,ok,read,1,b";
+    let link = "";
+    await site.visit("/check/", {}, async (page) => {
+      await page.getByLabel("Paste a history").fill(history);
+      await page.getByRole("button", { name: "Check", exact: true }).click();
+      await page.getByText("set “Keys” to “Single key”").waitFor();
+      await page.getByLabel("Keys", { exact: true }).selectOption("single");
+      await page.getByRole("heading", { name: "✓ Linearizable" }).waitFor();
+      await page.getByRole("button", { name: "Copy link" }).click();
+      await page.getByText("It contains the whole history.").waitFor();
+      link = page.url().slice(site.url.length);
+    });
+    await site.visit(link, {}, async (page) => {
+      await page.getByRole("heading", { name: "✓ Linearizable" }).waitFor();
+      await page
+        .getByLabel("Or open a file")
+        .setInputFiles({ name: "other.csv", mimeType: "text/csv", buffer: Buffer.from(history) });
+      await page.getByRole("heading", { name: "No verdict" }).waitFor();
+    });
+  });
+
   it("checks a pasted history, labels its bars, and shares it as a link", async () => {
     const rows = ["process,type,f,value", "0,invoke,write,1", "0,ok,write,1", "1,invoke,write,2", "1,ok,write,2"];
     const history = [...rows, "2,invoke,read,", "2,ok,read,1"].join("\n");

@@ -29,6 +29,7 @@ export function addCheck(program: Command, terminal: Terminal, exitStatus: ExitS
       "--consistency <name>",
       `${Object.keys(consistencies).join(", ")}, or for transactions, an isolation level such as snapshot-isolation`,
     )
+    .option("--single-key", "declare that no unrecognized field is the key, so fields such as node are only labels")
     .option("--max-steps <number>", "stop the search after this many steps and report unknown")
     .option("--timeout <seconds>", "stop the search after this time and report unknown")
     .option("--memory <megabytes>", "limit the process's resident memory; at the limit, the verdict is unknown")

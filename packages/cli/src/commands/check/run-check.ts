@@ -15,6 +15,7 @@ export interface CheckRequest {
   readonly model?: string;
   readonly initial?: string;
   readonly consistency?: string;
+  readonly singleKey?: true;
   readonly json?: true;
   readonly html?: string;
   readonly limits: Limits;
@@ -46,7 +47,7 @@ export async function runCheck(
 }
 
 async function checkHistory(
-  { file, model: modelName, initial, consistency, limits }: CheckRequest,
+  { file, model: modelName, initial, consistency, singleKey, limits }: CheckRequest,
   readText: () => string | Promise<string>,
   showProgress: (text: string) => void,
 ): Promise<HistoryVerdict> {
@@ -58,6 +59,7 @@ async function checkHistory(
   const question: Question = {
     model,
     consistency,
+    singleKey,
     initial: initial === undefined ? undefined : parseInitial(initial),
     maxSteps: limits.maxSteps,
     isOver: watchLimits(limits, showProgress),

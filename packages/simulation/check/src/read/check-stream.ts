@@ -3,12 +3,14 @@ import type { TextLocation } from "../history-error.ts";
 import type { Value } from "../history.ts";
 import { register } from "../models/register.ts";
 import type { StreamedEvent } from "../register-stream.ts";
+import { sameValue } from "../value.ts";
 import { recordResultsHint } from "../verdicts/coverage.ts";
 import { grouped } from "../verdict.ts";
 import type { SearchOptions } from "../verdict.ts";
 import type { HistoryEvent } from "./event.ts";
 import { describeTimeConflict, FileOrder } from "./event-order.ts";
 import { requireOperation, parseName, splitKey } from "./fields.ts";
+import { describePossibleKeys, PossibleKeyFinder, withoutIds } from "./possible-keys.ts";
 import { Processes } from "./processes.ts";
 import { readEdn } from "./read-edn.ts";
 import { readJson } from "./read-json.ts";
@@ -20,6 +22,8 @@ export interface StreamOptions {
   readonly initial?: Value;
   /** Whether each value is a pair [key value]. */
   readonly keyed?: boolean;
+  /** Declares that no unrecognized field is the key. */
+  readonly singleKey?: boolean;
   readonly isOver?: SearchOptions["isOver"];
 }
 
@@ -35,6 +39,9 @@ const types: readonly string[] = ["invoke", "ok", "fail", "info"] satisfies read
 
 /** Stops a file with no line breaks from filling memory. */
 const maxLineLength = 1 << 24;
+
+/** The number of values per field that are stored to show that the field never repeats. */
+const maxStoredIds = 1_000_000;
 
 /**
  * Checks registers for linearizability while streaming the history, so it can be larger than memory. It takes EDN or
@@ -74,6 +81,8 @@ export async function checkRegisterStream(
 class LineReader {
   readonly #orders: StreamOrders;
   readonly #model: typeof register;
+  readonly #keyFinder: PossibleKeyFinder;
+  readonly #initial: Value;
   readonly #processes = new Processes();
   readonly #order = new FileOrder(new Timestamps());
   #lines = 0;
@@ -81,16 +90,20 @@ class LineReader {
   readonly #pending = new Set<number>();
   #hasResults = false;
   #lacksResults = false;
+  #hasNonInitialResults = false;
   operations = 0;
 
-  constructor({ initial = null, keyed = false }: StreamOptions) {
+  constructor({ initial = null, keyed = false, singleKey = false }: StreamOptions) {
+    this.#initial = initial;
     this.#orders = new StreamOrders(initial);
     this.#model = { ...register, keyed };
+    this.#keyFinder = new PossibleKeyFinder(this.#model, singleKey, maxStoredIds);
   }
 
   /** True if there's a violation that no later line can call into question. */
   get hasFinalViolation(): boolean {
-    return this.#orders.violation !== undefined && !this.#orders.hasTimes && !this.#order.isIndexed;
+    if (this.#orders.violation === undefined) return false;
+    return !this.#orders.hasTimes && !this.#order.isIndexed && this.#keyFinder.finish() === undefined;
   }
 
   finish(): StreamVerdict {
@@ -98,7 +111,9 @@ class LineReader {
     const { operations } = this;
     const { violation } = this.#orders;
     const whyUnknown =
-      this.#explainTimeConflict() ?? (violation === undefined ? this.#explainMissingResults() : undefined);
+      this.#explainTimeConflict() ??
+      this.#explainPossibleKeys() ??
+      (violation === undefined ? this.#explainMissingResults() : undefined);
     if (whyUnknown !== undefined) return { verdict: "unknown", message: whyUnknown, operations };
     return violation === undefined
       ? { verdict: "holds", operations }
@@ -115,6 +130,16 @@ class LineReader {
     if ((violation === undefined) === (timeOrderResult === "holds")) return undefined;
     const [byIndex, byTime] = violation === undefined ? ["passes", "fails"] : ["fails", "passes"];
     return describeTimeConflict(timeConflict, `the history ${byIndex} in index order but ${byTime} in time order`);
+  }
+
+  /** A stream can't be read again with another key, so any field that could be the key withholds the verdict. */
+  #explainPossibleKeys(): string | undefined {
+    const possibleKeys = this.#keyFinder.finish();
+    if (possibleKeys === undefined) return undefined;
+    // If every operation had its own key, only a read of the initial value would be legal.
+    const mayPassById = this.#orders.violation !== undefined && !this.#hasNonInitialResults;
+    if (withoutIds(possibleKeys).length === 0 && !mayPassById) return undefined;
+    return describePossibleKeys(possibleKeys, "the verdict may depend on it");
   }
 
   #explainMissingResults(): string | undefined {
@@ -142,13 +167,20 @@ class LineReader {
     for (let pos = text.indexOf("\n"); pos >= 0; pos = text.indexOf("\n", pos + 1)) this.#lines += 1;
   }
 
+  #recordResult(value: Value | undefined): void {
+    this.#lacksResults ||= value === undefined;
+    this.#hasResults ||= value !== undefined;
+    this.#hasNonInitialResults ||= value !== undefined && !sameValue(value, this.#initial);
+  }
+
   #handleEvent(event: HistoryEvent, location: TextLocation): void {
     const { process: name, type, f, key: explicitKey, value: rawValue } = event;
     if (this.hasFinalViolation) return;
     const kind = type === undefined ? undefined : parseName(type)?.toLowerCase();
     const process = this.#processes.resolveNumber(name, kind === "invoke", location);
     if (process === undefined) return;
-    const { timestamp } = this.#order.record(process, event, { ...location, line: location.line + this.#lines });
+    const locationInStream = { line: location.line + this.#lines, column: location.column };
+    const { timestamp } = this.#order.record(process, event, locationInStream);
     if (!this.#order.isChronological)
       throw new HistoryError("this event is out of order. Sort the stream by index or time", location);
     if (kind === undefined || !types.includes(kind)) {
@@ -165,8 +197,8 @@ class LineReader {
     const { key, value } = hasValue
       ? splitKey(this.#model, "write", explicitKey, rawValue, location)
       : { key: explicitKey, value: undefined };
-    if (kind === "ok" && !isWrite && value !== undefined) this.#hasResults = true;
-    if (kind === "ok" && !isWrite && value === undefined) this.#lacksResults = true;
+    if (kind === "ok" && !isWrite) this.#recordResult(value);
+    this.#keyFinder.addEvent(process, event, locationInStream);
     if (kind === "invoke") {
       this.#pending.add(process);
       this.operations += 1;

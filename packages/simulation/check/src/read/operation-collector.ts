@@ -55,14 +55,17 @@ export class OperationCollector {
     return this.#entries.length;
   }
 
-  /** @throws HistoryError if a field is missing or invalid. */
-  add(record: OperationRecord): void {
+  /**
+   * @returns False if the record was skipped because it isn't from a client.
+   * @throws HistoryError if a field is missing or invalid.
+   */
+  add(record: OperationRecord): boolean {
     const location = this.#locations.locate(record.offset);
     const supported = findOperation(this.#model, record.f);
     if (supported === undefined && record.process === undefined)
       requireOperation(this.#model, record.f, record.input, location);
     const process = this.#processes.resolveNumber(record.process, supported !== undefined, location);
-    if (process === undefined) return;
+    if (process === undefined) return false;
     const f = requireOperation(this.#model, record.f, pickDefined(record.input, record.value), location);
     const inputForm = this.#model.operations?.[f];
     const isRead = inputForm === "nothing";
@@ -103,6 +106,7 @@ export class OperationCollector {
       ...this.#optionalFields(record, outcome),
     };
     this.#entries.push({ operation: { ...base, called: 0, returned: Infinity }, called, returned, location });
+    return true;
   }
 
   #optionalFields(record: OperationRecord, outcome: Operation["outcome"]): Pick<Operation, "extra" | "partialOutput"> {

@@ -31,11 +31,14 @@ const knownFields = {
   output: new Set(Object.values(aliases.output).flat()),
 };
 
-/** Lists the fields of an input or output that aren't read, such as "input.version". */
-export const listUnknownFields = (record: Value | undefined, part: "input" | "output"): readonly string[] =>
-  [...(toRecordFields(record)?.keys() ?? [])]
-    .filter((name) => !knownFields[part].has(name))
-    .map((name) => `${part}.${name}`);
+/** Lists the fields of an input or output that aren't read, with names such as "input.version". */
+export const listUnknownFields = (
+  record: Value | undefined,
+  part: "input" | "output",
+): readonly (readonly [string, Value])[] =>
+  [...(toRecordFields(record) ?? [])]
+    .filter(([name]) => !knownFields[part].has(name))
+    .map(([name, value]) => [`${part}.${name}`, value]);
 
 /** An operation's name and arguments. */
 export interface Invocation {

@@ -3,6 +3,7 @@ import { judgeParsed, resolveModel } from "../verdicts/judge-text.ts";
 import type { ChosenModel } from "../verdicts/consistency.ts";
 import type { ParsedText } from "../verdicts/judge-text.ts";
 import { describeTimeConflict } from "./event-order.ts";
+import { describePossibleKeys, withoutIds } from "./possible-keys.ts";
 import { readRecorded } from "./read-recorded.ts";
 import type { ReadOptions, RecordedHistory } from "./recorded-history.ts";
 
@@ -25,8 +26,8 @@ import type { ReadOptions, RecordedHistory } from "./recorded-history.ts";
  * key is in the `key` field or in a `[key value]` pair. Events from non-clients, such as `:nemesis`, are skipped.
  *
  * Events are ordered by index if all have one, otherwise by time (numbers or ISO dates), otherwise by file order.
- * Parsing takes linear time, or O(n log n) if events have to be sorted. If the index and the time disagree, the history
- * is also checked in both orders, because only one of them can be returned.
+ * Parsing takes linear time, or O(n log n) if events have to be sorted. If the index and the time disagree, or an
+ * unrecognized field could be the key, each reading is also checked, because only one of them can be returned.
  *
  * @throws HistoryError with the line number, or if the text is ambiguous in a way that may change the verdict.
  * @example
@@ -34,14 +35,20 @@ import type { ReadOptions, RecordedHistory } from "./recorded-history.ts";
  */
 export function readHistory(text: string, options: ReadOptions): RecordedHistory {
   const recorded = readRecorded(text, options);
-  const { timeConflict, limit } = recorded;
-  if (timeConflict === undefined || limit !== undefined) return recorded;
+  const { timeConflict, possibleKeys, limit } = recorded;
+  const consequence = "the verdict may depend on it";
+  const problem =
+    (possibleKeys && describePossibleKeys(possibleKeys, consequence)) ??
+    (timeConflict && describeTimeConflict(timeConflict, consequence));
+  if (problem === undefined || limit !== undefined) return recorded;
   const model = findCheckableModel(options.model);
-  const result = model && judgeParsed({ question: { isOver: options.isOver }, model, recorded, text });
-  if (result !== undefined && result.verdict.verdict !== "unknown") return recorded;
-  throw new HistoryError(
-    result?.ambiguity ?? describeTimeConflict(timeConflict, "the verdict may depend on the order"),
-  );
+  if (model === undefined) throw new HistoryError(problem);
+  const { isOver, singleKey } = options;
+  const { verdict, ambiguity } = judgeParsed({ question: { isOver, singleKey }, model, recorded, text });
+  // A pass carries over to weaker guarantees. If every reading fails, the key may still decide a weaker one.
+  const mayHaveKey = possibleKeys !== undefined && withoutIds(possibleKeys).length > 0;
+  if (verdict.verdict === "holds" || (verdict.verdict === "violated" && !mayHaveKey)) return recorded;
+  throw new HistoryError(ambiguity ?? problem);
 }
 
 /** Returns undefined for a model that only describes how to read operations. */

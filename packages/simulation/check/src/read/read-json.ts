@@ -147,17 +147,18 @@ function emitPorcupine(fields: Fields, offset: number, sink: JsonSink): string |
   const request = isOperation ? toRecordFields(input) : undefined;
   if (request !== undefined && isEtcdRequest(request)) return emitEtcd(request, fields, offset, sink);
   const invoked = isOperation || isCall ? parseInvocation(input, sink.model) : undefined;
-  const ignored = [
-    ...(collectUnknownFields(fields, porcupineFields)?.keys() ?? []),
+  const unknown = [
+    ...(collectUnknownFields(fields, porcupineFields) ?? []),
     ...(isOperation || isCall ? listUnknownFields(input, "input") : []),
-    ...(isCall ? [] : listUnknownFields(fields.get(isOperation ? "output" : "value"), "output")),
   ];
-  for (const name of ignored) sink.ignore?.(name);
+  const extra = unknown.length === 0 ? undefined : new Map(unknown);
+  const output = isCall ? undefined : fields.get(isOperation ? "output" : "value");
+  for (const [name] of listUnknownFields(output, "output")) sink.ignore?.(name);
   if (invoked === undefined && (isOperation || isCall)) {
     const expected = 'an object with the fields op, key, and value, such as {"op": "put", "key": "a", "value": "1"}';
     return `a Porcupine operation's input must be ${expected}; got ${showValue(input ?? null)}`;
   }
-  const event = { offset, process, index: undefined };
+  const event = { offset, process, index: undefined, extra };
   if (isCall) {
     sink.invoked.set(process, invoked?.f);
     sink.event({ ...event, ...invoked!, type: "invoke" });
@@ -165,7 +166,7 @@ function emitPorcupine(fields: Fields, offset: number, sink: JsonSink): string |
     const result = parseCompletion(fields.get("value"), sink.invoked.get(process));
     const type = result.outcome === "open" ? "info" : (result.outcome ?? "ok");
     sink.event({ ...event, f: undefined, key: undefined, value: result.value, type });
-  } else emitOperation(invoked!, parseCompletion(fields.get("output"), invoked!.f), fields, offset, sink);
+  } else emitOperation({ ...invoked!, extra }, parseCompletion(fields.get("output"), invoked!.f), fields, offset, sink);
   return undefined;
 }
 
@@ -173,7 +174,13 @@ function emitPorcupine(fields: Fields, offset: number, sink: JsonSink): string |
 const getClient = (fields: Fields, offset: number, { hasNoClientIds }: JsonSink): Value | undefined =>
   hasNoClientIds === true ? `call ${showValue(fields.get("id") ?? offset)}` : fields.get("clientid");
 
-function emitOperation(invoked: Invocation, result: Completion, fields: Fields, offset: number, sink: JsonSink): void {
+function emitOperation(
+  invoked: Invocation & Pick<OperationRecord, "extra">,
+  result: Completion,
+  fields: Fields,
+  offset: number,
+  sink: JsonSink,
+): void {
   sink.operation({
     offset,
     process: getClient(fields, offset, sink),
@@ -185,6 +192,7 @@ function emitOperation(invoked: Invocation, result: Completion, fields: Fields, 
     called: fields.get("call"),
     returned: fields.get("return"),
     outcome: result.outcome,
+    extra: invoked.extra,
   });
 }
 

@@ -8,6 +8,7 @@ import type { HistoryEvent, OperationRecord } from "./event.ts";
 import { findOperation, isInvocation, requireOperation, ManyKeysError } from "./fields.ts";
 import { Timestamps } from "./timestamp.ts";
 import { OperationCollector } from "./operation-collector.ts";
+import { PossibleKeyFinder, withKeyFrom } from "./possible-keys.ts";
 import { Processes } from "./processes.ts";
 import { readConsoleLog } from "./read-console-log.ts";
 import { readEdn } from "./read-edn.ts";
@@ -78,6 +79,7 @@ class HistoryReader {
 
   readonly #options: ReaderOptions;
   #limit: Limit | undefined;
+  #keyFinder: PossibleKeyFinder | undefined;
 
   constructor(text: string, format: HistoryForm, model: RecordedModel, options: ReaderOptions) {
     this.#options = options;
@@ -92,7 +94,7 @@ class HistoryReader {
 
   readInFileOrder(): RecordedHistory {
     const events = new EventCollector(this.#model, this.#skip);
-    const { operations, processes } = this.#read((event) => events.add(event));
+    const { operations, processes } = this.#read((event) => this.#collect(events, event));
     if (operations.size > 0) return this.#finish(processes, operations.finish(), []);
     this.#order.assertSortable();
     const { history, warnings } = events.finish();
@@ -124,7 +126,7 @@ class HistoryReader {
     try {
       ordered.events.forEach((client, index) => {
         order.record(client.process, client.event, client.location);
-        events.add(client, ordered.positions?.[index]);
+        this.#collect(events, client, ordered.positions?.[index]);
       });
     } catch (error) {
       if (!(error instanceof HistoryError) || failure !== undefined) throw error;
@@ -134,6 +136,11 @@ class HistoryReader {
     const allWarnings = [...ordered.warnings, ...order.warnings, ...warnings];
     const recorded = this.#finish(processes, { history, lines: events.lines }, allWarnings);
     return withTimeConflict(recorded, order.timeConflict);
+  }
+
+  #collect(events: EventCollector, client: ClientEvent, position?: number): void {
+    events.add(client, position);
+    this.#keyFinder?.addEvent(client.process, client.event, client.location);
   }
 
   #readCompletions(completions: readonly ClientEvent[], { names, skipped, isAnonymous }: Processes): RecordedHistory {
@@ -152,6 +159,8 @@ class HistoryReader {
     const order = new FileOrder(new Timestamps());
     this.#order = order;
     this.#skipped.clear();
+    const { keyFields, singleKey = false } = this.#options;
+    this.#keyFinder = new PossibleKeyFinder(model, singleKey);
     let hasEvents = false;
     let count = 0;
     const event = (entry: HistoryEvent): void => {
@@ -167,10 +176,11 @@ class HistoryReader {
       if (process === undefined) return;
       hasEvents = true;
       this.#recordIgnored(entry);
-      emit(order.record(process, entry, location));
+      emit(order.record(process, keyFields === undefined ? entry : withKeyFrom(entry, keyFields), location));
     };
     const operation = (entry: OperationRecord): void => {
-      operations.add(entry);
+      const isFromClient = operations.add(keyFields === undefined ? entry : withKeyFrom(entry, keyFields));
+      if (isFromClient) this.#keyFinder?.addOperation(entry, locations.locate(entry.offset));
       this.#recordIgnored(entry);
       if (operations.size % eventsPerLimitCheck === 0) this.#checkLimits(operations.size);
     };
@@ -229,10 +239,12 @@ class HistoryReader {
     if (ignored.length > 0) notices.push(`Ignored fields: ${ignored.slice(0, maxListedFields).join(", ")}${more}.`);
     if (isAnonymous) notices.push("No event has a process, so all events were assigned to a single client.");
     const empty = parsed.history.length === 0 ? ["This history has no operations."] : [];
+    const possibleKeys = this.#keyFinder?.finish();
     const recorded = {
       ...expandBatches(parsed, this.#model),
       form: this.#format,
       names,
+      ...(possibleKeys !== undefined && { possibleKeys }),
       warnings: [...notices, ...empty, ...warnings],
     };
     return this.#limit === undefined ? recorded : { ...recorded, limit: this.#limit };

@@ -4,6 +4,7 @@ import type { ModelName } from "../models/models.ts";
 import type { RecordsModelName } from "../records/records-models.ts";
 import type { TransactionModelName } from "../transactions/transaction-model.ts";
 import type { Limit, SearchOptions } from "../verdict.ts";
+import type { PossibleKeys } from "./possible-keys.ts";
 import type { RecordedModel } from "./recorded-model.ts";
 
 /** A history's file format. */
@@ -17,6 +18,8 @@ export interface ReadOptions {
    * ("overlap").
    */
   readonly equalTimes?: "in order" | "overlap";
+  /** Declares that no unrecognized field is the key. */
+  readonly singleKey?: boolean;
   /** Stops reading early, like `SearchOptions.isOver`. */
   readonly isOver?: SearchOptions["isOver"];
 }
@@ -25,6 +28,8 @@ export interface ReadOptions {
 export interface Reading extends Pick<ReadOptions, "equalTimes"> {
   /** Whether to order events by time even though they have indexes. */
   readonly byTime?: true;
+  /** The unrecognized fields that together make up the key. */
+  readonly keyFields?: readonly string[];
 }
 
 export interface RecordedHistory {
@@ -40,6 +45,8 @@ export interface RecordedHistory {
   readonly hasEqualTimes?: true;
   /** The first event whose time contradicts the index, if that could change the verdict. The history is in index order. */
   readonly timeConflict?: TextLocation;
+  /** Set if an unrecognized field could be the key. The history is read without it. */
+  readonly possibleKeys?: PossibleKeys;
   /** True if the format only orders operations within each process. */
   readonly isUntimed?: true;
   /** True if an untimed history doesn't say which transactions came from the same client either. */

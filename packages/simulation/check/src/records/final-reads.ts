@@ -56,6 +56,7 @@ export const growOnlySet: RecordsModel = {
   initial: null,
   operations: { add: "value", broadcast: "value", read: "nothing" },
   readsCollection: true,
+  partition: (call) => call.key ?? null,
   check: (history) => checkEachKey(history, (set) => checkSet(history, set)),
 };
 
@@ -92,6 +93,7 @@ export const pnCounter: RecordsModel = {
   initial: null,
   operations: { add: "value", increment: "value", decrement: "value", read: "nothing" },
   inputProblem: (f, input) => counter.inputProblem!(f, input),
+  partition: (call) => call.key ?? null,
   check: (history) => checkEachKey(history, (keyOperations) => checkCounter(history, keyOperations)),
 };
 

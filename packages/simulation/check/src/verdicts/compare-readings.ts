@@ -1,6 +1,8 @@
 import { HistoryError } from "../history-error.ts";
 import type { TextLocation } from "../history-error.ts";
 import { describeTimeConflict } from "../read/event-order.ts";
+import { describePossibleKeys, quoteFields, withoutIds } from "../read/possible-keys.ts";
+import type { PossibleKeys } from "../read/possible-keys.ts";
 import type { Reading, RecordedHistory } from "../read/recorded-history.ts";
 import type { TransactionsVerdict } from "../transactions/check-transactions.ts";
 import { findBoundary, needsSessions, rulesOut } from "../transactions/isolation-level.ts";
@@ -11,11 +13,51 @@ import type { HistoryVerdict } from "./history-verdict.ts";
 type CheckReading = (reading: Reading) => HistoryVerdict;
 
 /** Checks whether a history's text can be read in several ways. */
-export const isAmbiguous = ({ hasEqualTimes, timeConflict }: RecordedHistory): boolean =>
-  hasEqualTimes === true || timeConflict !== undefined;
+export const isAmbiguous = ({ hasEqualTimes, timeConflict, possibleKeys }: RecordedHistory): boolean =>
+  hasEqualTimes === true || timeConflict !== undefined || possibleKeys !== undefined;
 
 /** Keeps the verdict on an ambiguous text only if the text's other readings get the same one. */
 export function compareReadings(result: HistoryVerdict, check: CheckReading): HistoryVerdict {
+  const { possibleKeys } = result.recorded;
+  const withoutKey = compareOrders(result, check);
+  if (possibleKeys === undefined || withoutKey.verdict.verdict === "unknown") return withoutKey;
+  return compareKeys(withoutKey, possibleKeys, (keyFields) =>
+    compareOrders(check({ keyFields }), (reading) => check({ ...reading, keyFields })),
+  );
+}
+
+/** A key can consist of several fields, such as a table and a row. Four fields have 15 combinations to check. */
+const maxCombinedFields = 4;
+
+function compareKeys(
+  result: HistoryVerdict,
+  possibleKeys: PossibleKeys,
+  checkWithKey: (fields: readonly string[]) => HistoryVerdict,
+): HistoryVerdict {
+  const { verdict } = result.verdict;
+  const fields = withoutIds(possibleKeys);
+  if (fields.length > maxCombinedFields)
+    return withhold(result, describePossibleKeys(possibleKeys, "there are too many combinations to check"));
+  // Every key that includes an ID splits the history in the same way, so one of them is enough.
+  const ids = verdict === "holds" ? [] : possibleKeys.ids.slice(0, 1);
+  for (const key of [...listCombinations(fields), ...ids.map((id) => [id])]) {
+    const withKey = checkWithKey(key);
+    if (withKey.verdict.verdict === verdict) continue;
+    const consequence = `the history ${describeOutcome(result)} as a single key but ${describeOutcome(withKey)} when it's split by ${quoteFields(key, "and")}`;
+    return withhold(result, describePossibleKeys(possibleKeys, consequence));
+  }
+  if (verdict === "holds" || fields.length === 0) return result;
+  const warning = `The history also fails if ${quoteFields(fields, "or")} is the key. In that case, rename it to "key" to see which operations conflict.`;
+  return { ...result, recorded: { ...result.recorded, warnings: [...result.recorded.warnings, warning] } };
+}
+
+/** Lists the nonempty subsets, smallest first. */
+const listCombinations = (fields: readonly string[]): readonly (readonly string[])[] =>
+  Array.from({ length: 2 ** fields.length - 1 }, (_, index) =>
+    fields.filter((_name, bit) => ((index + 1) & (1 << bit)) !== 0),
+  ).sort((a, b) => a.length - b.length);
+
+function compareOrders(result: HistoryVerdict, check: CheckReading): HistoryVerdict {
   const { hasEqualTimes, timeConflict, limit } = result.recorded;
   if (limit !== undefined) return result;
   if (timeConflict !== undefined) return compareWithTimeOrder(result, timeConflict, check);

@@ -51,6 +51,8 @@ export interface Question extends SearchOptions {
   readonly consistency?: string;
   /** The initial state, if it differs from the model's. */
   readonly initial?: Value;
+  /** Declares that no unrecognized field is the key. */
+  readonly singleKey?: boolean;
 }
 
 /**
@@ -112,6 +114,7 @@ function parseForModel(
   const recorded = readRecorded(text, {
     ...reading,
     model: typeof model === "string" ? model : model.model,
+    singleKey: question.singleKey,
     isOver: question.isOver,
   });
   return { question, model, recorded, ...(isAmbiguous(recorded) ? { text } : {}) };

@@ -32,7 +32,11 @@ async function readFile(file: File): Promise<string> {
 const form = document.querySelector<HTMLElement>(".history-check")!;
 const result = document.querySelector<HTMLElement>(".history-result")!;
 const input = form.querySelector<HTMLInputElement>("input")!;
-const [model, consistency] = [...form.querySelectorAll("select")] as [HTMLSelectElement, HTMLSelectElement];
+const [model, consistency, keys] = [...form.querySelectorAll("select")] as [
+  HTMLSelectElement,
+  HTMLSelectElement,
+  HTMLSelectElement,
+];
 const editor = form.querySelector("textarea")!;
 const shareStatus = form.querySelector<HTMLElement>(".history-shared")!;
 const ownButton = form.querySelector<HTMLElement>(".history-own")!;
@@ -43,6 +47,7 @@ const buildRequest = (): CheckRequest => ({
   text: fileText ?? editor.value,
   model: model.value,
   consistency: consistency.value,
+  ...(keys.value === "single" && { singleKey: true }),
 });
 
 const showOtherVersions = (): void => {
@@ -122,6 +127,8 @@ const openFile = (file: File | undefined): void => {
   void readFile(file).then(
     (text) => {
       fileText = text;
+      // The declaration was about the previous history.
+      keys.value = "";
       // A large file would make the text box unusable.
       editor.value = text.length > maxEditorLength ? "" : text;
       savedHistory.borrow();
@@ -147,6 +154,7 @@ const load = (text: string): void => {
 const showSaved = (json: string | undefined): void => {
   const request = parseSavedHistory(json);
   [model.value, consistency.value] = [request.model, request.consistency];
+  keys.value = request.singleKey === true ? "single" : "";
   load(request.text);
 };
 /** Shows the history from an earlier visit or another tab, or one that a sign-in restored. */
@@ -183,6 +191,7 @@ const openLink = async (): Promise<void> => {
   if (JSON.stringify(linked) === savedHistory.stored) savedHistory.load();
   else borrow();
   [model.value, consistency.value] = [linked.model, linked.consistency];
+  keys.value = linked.singleKey === true ? "single" : "";
   if (model.selectedIndex >= 0 && consistency.selectedIndex >= 0) load(linked.text);
   else {
     editor.value = linked.text;
@@ -205,7 +214,7 @@ editor.addEventListener("input", () => {
   showOtherVersions();
 });
 input.addEventListener("change", () => openFile(input.files?.[0]));
-for (const select of [model, consistency]) {
+for (const select of [model, consistency, keys]) {
   select.addEventListener("change", () => {
     check();
     if (savedHistory.isBorrowed) leaveLink();
@@ -222,7 +231,7 @@ form.querySelector(".history-run")!.addEventListener("click", check);
 form.querySelector(".history-share")!.addEventListener("click", () => void share());
 for (const button of form.querySelectorAll<HTMLElement>("[data-example]")) {
   button.addEventListener("click", () => {
-    [model.value, consistency.value] = ["", ""];
+    [model.value, consistency.value, keys.value] = ["", "", ""];
     borrow();
     leaveLink();
     load(button.dataset["example"] === "register" ? exampleHistory : exampleTransactions);

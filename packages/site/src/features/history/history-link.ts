@@ -5,9 +5,19 @@ import type { CheckRequest } from "./worker.ts";
 const maxFragmentLength = 8_000;
 
 /** Encodes a history in a URL fragment, which browsers never send to the server. Returns `undefined` if it's too large. */
-export async function buildHistoryFragment({ text, model, consistency }: CheckRequest): Promise<string | undefined> {
+export async function buildHistoryFragment({
+  text,
+  model,
+  consistency,
+  singleKey,
+}: CheckRequest): Promise<string | undefined> {
   if (text.length > maxCodeLength) return undefined;
-  const fields = Object.entries({ history: await pack(text), model, consistency }).filter(([, value]) => value !== "");
+  const fields = Object.entries({
+    history: await pack(text),
+    model,
+    consistency,
+    keys: singleKey === true ? "single" : "",
+  }).filter(([, value]) => value !== "");
   const fragment = `#${new URLSearchParams(fields).toString()}`;
   return fragment.length > maxFragmentLength ? undefined : fragment;
 }
@@ -19,5 +29,10 @@ export async function decodeHistoryFragment(fragment: string): Promise<CheckRequ
   if (packed === null) return undefined;
   const text = await unpack(packed);
   if (text === undefined) return "damaged";
-  return { text, model: fields.get("model") ?? "", consistency: fields.get("consistency") ?? "" };
+  return {
+    text,
+    model: fields.get("model") ?? "",
+    consistency: fields.get("consistency") ?? "",
+    ...(fields.get("keys") === "single" && { singleKey: true }),
+  };
 }

@@ -9,8 +9,13 @@ export const savedHistory = new SavedText(getBrowserKey("history", "current"), g
 const toText = (value: unknown): string => (typeof value === "string" ? value : "");
 
 export function parseSavedHistory(json: string | undefined): CheckRequest {
-  const { text, model, consistency } = parseFields(json);
-  return { text: toText(text), model: toText(model), consistency: toText(consistency) };
+  const { text, model, consistency, singleKey } = parseFields(json);
+  return {
+    text: toText(text),
+    model: toText(model),
+    consistency: toText(consistency),
+    ...(singleKey === true && { singleKey }),
+  };
 }
 
 export function describeHistory(json: string): string {

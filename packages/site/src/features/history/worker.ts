@@ -9,6 +9,8 @@ export interface CheckRequest {
   readonly text: string;
   readonly model: string;
   readonly consistency: string;
+  /** Declares that no unrecognized field is the key. */
+  readonly singleKey?: true;
 }
 
 export type CheckResponse =
@@ -33,8 +35,15 @@ self.addEventListener("message", ({ data }: MessageEvent<CheckRequest>) => {
       isOver,
       model: data.model === "" ? undefined : (data.model as AnyModelName),
       consistency: data.consistency || undefined,
+      singleKey: data.singleKey,
     });
-    send({ picture: buildHistoryDiagram(historyVerdict), model: historyVerdict.model });
+    const message = historyVerdict.ambiguity?.replace(
+      "use --single-key (the singleKey option)",
+      "set “Keys” to “Single key”",
+    );
+    const shown =
+      message === undefined ? historyVerdict : { ...historyVerdict, verdict: { verdict: "unknown", message } as const };
+    send({ picture: buildHistoryDiagram(shown), model: historyVerdict.model });
   } catch (error) {
     send({ problem: error instanceof Error ? error.message.replace(/^--consistency/, "“Check for”") : String(error) });
   }

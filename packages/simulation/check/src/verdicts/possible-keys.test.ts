@@ -1,0 +1,127 @@
+import { describe, expect, it } from "vitest";
+import { checkRegisterStream } from "../read/check-stream.ts";
+import { readHistory } from "../read/read-history.ts";
+import { judgeText } from "./judge-text.ts";
+
+/** Formats an operation as two events. By default, the completion repeats the invocation's extra fields. */
+const operation = (f: string, value: unknown, invoked: object, completed = invoked): string =>
+  `${JSON.stringify({ process: 0, type: "invoke", f, value: f === "read" ? null : value, ...invoked })}\n` +
+  `${JSON.stringify({ process: 0, type: "ok", f, value, ...completed })}\n`;
+
+const writeThenRead = (first: object, second: object): string =>
+  operation("write", 1, first) + operation("read", 1, second);
+const crossRead = writeThenRead({ k: "a" }, { k: "b" });
+const twoAccounts =
+  operation("write", 1, { account: 1 }) + operation("write", 2, { account: 2 }) + operation("read", 1, { account: 1 });
+const withIds = (getResult: (id: number) => number | null): string =>
+  Array.from(
+    { length: 50 },
+    (_, id) => operation("write", id, { id: 2 * id }) + operation("read", getResult(id), { id: 2 * id + 1 }),
+  ).join("");
+
+const judge = (text: string): string => judgeText(text).verdict.verdict;
+const unknown = (message: string): object => ({
+  verdict: "unknown",
+  message: expect.stringContaining(message) as string,
+});
+
+describe("an unrecognized field that could be the key", () => {
+  it.each([
+    ["k", crossRead, "holds", "violated"],
+    ["account", twoAccounts, "violated", "holds"],
+    ["id", withIds(() => null), "violated", "holds"],
+  ])("withholds the verdict until %s is declared", async (field, text, asLabel, asKey) => {
+    const message = `Line 1: "${field}" may be the key`;
+    expect(judgeText(text).verdict).toMatchObject(unknown(message));
+    expect(await checkRegisterStream([text])).toMatchObject(unknown(message));
+    expect(() => readHistory(text, { model: "register" })).toThrow(message);
+
+    expect(judgeText(text, { singleKey: true }).verdict.verdict).toBe(asLabel);
+    expect(await checkRegisterStream([text], { singleKey: true })).toMatchObject({ verdict: asLabel });
+    expect(() => readHistory(text, { model: "register", singleKey: true })).not.toThrow();
+    expect(judge(text.replaceAll(`"${field}"`, '"key"'))).toBe(asKey);
+  });
+
+  it.each([
+    ["CSV", "process,type,f,value,k\n0,invoke,write,1,a\n0,ok,write,1,\n0,invoke,read,,b\n0,ok,read,1,"],
+    [
+      "EDN",
+      `{:process 0, :type :invoke, :f :write, :value 1, :k :a} {:process 0, :type :ok, :f :write, :value 1}
+       {:process 0, :type :invoke, :f :read, :k :b} {:process 0, :type :ok, :f :read, :value 1}`,
+    ],
+    [
+      "whole operations",
+      `{"process": 0, "f": "write", "input": 1, "called": 1, "returned": 2, "k": "a"}
+       {"process": 0, "f": "read", "output": 1, "called": 3, "returned": 4, "k": "b"}`,
+    ],
+    [
+      "Porcupine's inputs",
+      `{"ClientId": 0, "Input": {"op": "write", "value": 1, "row": 1}, "Call": 1, "Output": null, "Return": 2}
+       {"ClientId": 0, "Input": {"op": "read", "row": 2}, "Call": 3, "Output": 1, "Return": 4}`,
+    ],
+    [
+      "concatenated logs",
+      operation("read", 1, { process: 1, k: "b", time: 3 }, { process: 1, time: 4 }) +
+        operation("write", 1, { k: "a", time: 1 }, { time: 2 }),
+    ],
+  ])("is found in %s", (_, text) => {
+    expect(judgeText(text).verdict).toMatchObject(unknown("passes as a single key but fails when it's split by"));
+  });
+
+  it("is found for a model that's checked without a search", () => {
+    const text = operation("add", 1, { k: "a" }) + operation("read", [1], { k: "b" });
+    expect(judgeText(text, { model: "g-set" }).verdict).toMatchObject(unknown('"k" may be the key'));
+  });
+
+  it("can be half of the key", () => {
+    const text =
+      operation("write", 1, { table: 1, row: 1 }) +
+      operation("read", null, { table: 1, row: 2 }) +
+      operation("read", null, { table: 2, row: 1 });
+    expect(judgeText(text).verdict).toMatchObject(unknown('passes when it\'s split by "table" and "row"'));
+  });
+
+  it("isn't taken for an ID if it repeats late", () => {
+    expect(judge(withIds((id) => id) + operation("read", 49, { id: 0 }))).toBe("unknown");
+  });
+
+  it("keeps a verdict that's the same either way", () => {
+    expect(judge(writeThenRead({ node: 1 }, { node: 1 }) + writeThenRead({ node: 2 }, { node: 2 }))).toBe("holds");
+    const text = operation("write", 1, { node: 1 }) + operation("read", 7, { node: 2 });
+    expect(judge(text)).toBe("violated");
+    // The caller may go on to check a weaker guarantee.
+    expect(() => readHistory(text, { model: "register" })).toThrow('"node" may be the key');
+  });
+});
+
+it.each([
+  [
+    "is only in completions",
+    operation("write", 1, {}, { latency_ms: 3 }) + operation("read", 1, {}, { latency_ms: 4 }),
+    "holds",
+  ],
+  ["is missing from an invocation", crossRead + operation("read", 1, {}), "holds"],
+  ["is null in an invocation", writeThenRead({ error: null }, { error: "slow" }), "holds"],
+  ["has one value", writeThenRead({ node: "n1" }, { node: "n1" }), "holds"],
+  [
+    "changes in the completion",
+    operation("write", 1, { at: 1 }, { at: 2 }) + operation("read", 1, { at: 3 }, { at: 4 }),
+    "holds",
+  ],
+  ["is next to a key", writeThenRead({ key: "a", node: 1 }, { key: "a", node: 2 }), "holds"],
+  ["never repeats in a long history", withIds((id) => id), "holds"],
+  ["never repeats in a long history with stale reads", withIds(() => 0), "violated"],
+])("a field that %s leaves the verdict alone", async (_, text, verdict) => {
+  expect(judge(text)).toBe(verdict);
+  expect(await checkRegisterStream([text])).toMatchObject({ verdict });
+  expect(() => readHistory(text, { model: "register" })).not.toThrow();
+});
+
+it("doesn't look for a key in Jepsen's [key value] pairs", async () => {
+  const text = `{:process 0, :type :invoke, :f :write, :value [5 1], :node "n1"}
+    {:process 0, :type :ok, :f :write, :value [5 1], :node "n1"}
+    {:process 1, :type :invoke, :f :read, :value [5 nil], :node "n2"}
+    {:process 1, :type :ok, :f :read, :value [5 1], :node "n2"}`;
+  expect(judge(text)).toBe("holds");
+  expect(await checkRegisterStream([text], { keyed: true })).toMatchObject({ verdict: "holds" });
+});
