@@ -44,7 +44,9 @@ export function readHistory(text: string, options: ReadOptions): RecordedHistory
   const model = findCheckableModel(options.model);
   if (model === undefined) throw new HistoryError(problem);
   const { isOver, singleKey } = options;
-  const { verdict, ambiguity } = judgeParsed({ question: { isOver, singleKey }, model, recorded, text });
+  const { verdict, ambiguity, hasOnlyWrites } = judgeParsed({ question: { isOver, singleKey }, model, recorded, text });
+  // There are no results for a key or an order to affect.
+  if (hasOnlyWrites === true && ambiguity === undefined) return recorded;
   // A pass carries over to weaker guarantees. If every reading fails, the key may still decide a weaker one.
   const mayHaveKey = possibleKeys !== undefined && withoutIds(possibleKeys).length > 0;
   if (verdict.verdict === "holds" || (verdict.verdict === "violated" && !mayHaveKey)) return recorded;

@@ -117,6 +117,11 @@ it.each([
   expect(() => readHistory(text, { model: "register" })).not.toThrow();
 });
 
+it("reads a history that has no reads for a key to affect", () => {
+  const text = operation("add", 1, { "op-index": 1 }) + operation("add", 1, { "op-index": 2 });
+  expect(readHistory(text, { model: "counter" }).history).toHaveLength(2);
+});
+
 it("doesn't look for a key in Jepsen's [key value] pairs", async () => {
   const text = `{:process 0, :type :invoke, :f :write, :value [5 1], :node "n1"}
     {:process 0, :type :ok, :f :write, :value [5 1], :node "n1"}
