@@ -9,6 +9,8 @@ import { build, readChapters } from "./released-edition.ts";
 shareResults();
 
 const earlierVersions = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"];
+/** The releases whose blocks are all still on their pages. */
+const recentVersions = ["0.9.0", "0.10.0", "0.11.0"];
 const stockPages = listAnswerPages(stock).filter(
   ({ id, topic }) => topic.isEmergency || id.endsWith("a-manual-failover"),
 );
@@ -49,14 +51,14 @@ const isDescription = (block: Block): boolean =>
 const describeBlock = ({ hash, text, override }: Block): string => (override === undefined ? hash : text);
 
 it("only forwards IDs that were released", () => {
-  const chapters = [...earlierVersions, "0.9.0"].flatMap(readChapters);
+  const chapters = [...earlierVersions, ...recentVersions].flatMap(readChapters);
   const released = new Set(chapters.flatMap(({ blocks }) => blocks.map(({ id }) => id)));
   expect([...edits.keys()].filter((id) => id.startsWith("b-") && !released.has(id))).toEqual([]);
 });
 
 // The tests below trust `formerly`, so this one catches an ID that's mapped to the wrong block.
-it("keeps every block of 0.9.0 on its page, in order", () => {
-  const entries = listEntries("0.9.0");
+it.each(recentVersions)("keeps every block of %s on its page, in order", (version) => {
+  const entries = listEntries(version);
   for (const { url, body } of stockPages) {
     const released = entries.filter((entry) => entry.url === url).map(({ block }) => getCurrentId(block.id));
     const kept = body.map(({ id }) => id).filter((id) => released.includes(id));
@@ -64,24 +66,29 @@ it("keeps every block of 0.9.0 on its page, in order", () => {
   }
 });
 
+const halves = ["0.9.0", "0.10.0"].flatMap((version) => [0, 1].map((first) => ({ version, first })));
+
 describe.each([true, false])("an edition (pinned: %s)", { timeout: 300_000 }, (isPinned) => {
   // It replaces every second block, so the ones in between show whether an entry removed too much.
-  it.each([0, 1])("replaces exactly its own blocks of 0.9.0, starting with block %i", async (first) => {
-    const entries = listEntries("0.9.0").filter((_, index) => index % 2 === first);
-    expect(new Set(entries.map(({ url }) => url)).size).toBe(stockPages.length);
-    const { book, pages, findUrls } = await replaceAll(entries, isPinned);
-    // To fix this, map the block's released ID to its current one in the chapter's `formerly`.
-    expect(book.edition!.overrides.filter(({ state }) => state === "base gone").map(({ id }) => id)).toEqual([]);
-    for (const { url, body } of stockPages) {
-      const own = entries.filter((entry) => entry.url === url);
-      const findText = (id?: string) => own.find(({ block }) => getCurrentId(block.id) === id)?.text;
-      const expected = body
-        .filter((block, index) => !isDescription(block) || findText(body[index + 1]?.id) === undefined)
-        .map(({ id, hash }) => findText(id) ?? hash);
-      expect.soft(pages.get(url)!.body.map(describeBlock), url).toEqual(expected);
-      for (const { text } of own) expect.soft(findUrls(text), text).toEqual([url]);
-    }
-  });
+  it.for(halves)(
+    "replaces exactly its own blocks of $version, starting with block $first",
+    async ({ version, first }) => {
+      const entries = listEntries(version).filter((_, index) => index % 2 === first);
+      expect(new Set(entries.map(({ url }) => url)).size).toBe(stockPages.length);
+      const { book, pages, findUrls } = await replaceAll(entries, isPinned);
+      // To fix this, map the block's released ID to its current one in the chapter's `formerly`.
+      expect(book.edition!.overrides.filter(({ state }) => state === "base gone").map(({ id }) => id)).toEqual([]);
+      for (const { url, body } of stockPages) {
+        const own = entries.filter((entry) => entry.url === url);
+        const findText = (id?: string) => own.find(({ block }) => getCurrentId(block.id) === id)?.text;
+        const expected = body
+          .filter((block, index) => !isDescription(block) || findText(body[index + 1]?.id) === undefined)
+          .map(({ id, hash }) => findText(id) ?? hash);
+        expect.soft(pages.get(url)!.body.map(describeBlock), url).toEqual(expected);
+        for (const { text } of own) expect.soft(findUrls(text), text).toEqual([url]);
+      }
+    },
+  );
 
   it.each(earlierVersions)(
     "for %s shows all its text, and replaces no block that's newer than 0.9.0",
