@@ -9,7 +9,7 @@ import { grouped } from "../verdict.ts";
 import type { SearchOptions } from "../verdict.ts";
 import type { HistoryEvent } from "./event.ts";
 import { describeTimeConflict, FileOrder } from "./event-order.ts";
-import { requireOperation, parseName, splitKey } from "./fields.ts";
+import { assertSameKey, requireOperation, parseName, splitKey } from "./fields.ts";
 import { describePossibleKeys, PossibleKeyFinder, withoutIds } from "./possible-keys.ts";
 import { Processes } from "./processes.ts";
 import { readEdn } from "./read-edn.ts";
@@ -45,8 +45,8 @@ const maxStoredIds = 1_000_000;
 
 /**
  * Checks registers for linearizability while streaming the history, so it can be larger than memory. It takes EDN or
- * JSON events, one per line, in chronological order. Values must be unique for each key. If the events have indexes or times, it reads
- * on after a violation, because a later line may show that the stream is out of order.
+ * JSON events, one per line, in chronological order. Values must be unique for each key. If the events have indexes or
+ * times, it keeps reading after a violation, because a later line may show that the stream is out of order.
  *
  * @param chunks Pieces of the text. They may be split anywhere.
  * @throws HistoryError with the line number.
@@ -86,8 +86,8 @@ class LineReader {
   readonly #processes = new Processes();
   readonly #order = new FileOrder(new Timestamps());
   #lines = 0;
-  /** The processes that have an open operation. */
-  readonly #pending = new Set<number>();
+  /** The key of each process's open operation. */
+  readonly #pending = new Map<number, Value | undefined>();
   #hasResults = false;
   #lacksResults = false;
   #hasNonInitialResults = false;
@@ -186,13 +186,14 @@ class LineReader {
     if (kind === undefined || !types.includes(kind)) {
       throw new HistoryError("an event's type must be invoke, ok, fail, or info", location);
     }
-    if (kind !== "invoke" && !this.#pending.delete(process)) {
+    if (kind !== "invoke" && !this.#pending.has(process)) {
       throw new HistoryError(
         `process ${process} completes an operation it never invoked. Add the invoke event`,
         location,
       );
     }
-    const isWrite = requireOperation(this.#model, f, rawValue, location) === "write";
+    const operation = requireOperation(this.#model, f, rawValue, location);
+    const isWrite = operation === "write";
     const hasValue = rawValue !== undefined && (kind === "invoke" || kind === "ok");
     const { key, value } = hasValue
       ? splitKey(this.#model, "write", explicitKey, rawValue, location)
@@ -200,8 +201,11 @@ class LineReader {
     if (kind === "ok" && !isWrite) this.#recordResult(value);
     this.#keyFinder.addEvent(process, event, locationInStream);
     if (kind === "invoke") {
-      this.#pending.add(process);
+      this.#pending.set(process, key);
       this.operations += 1;
+    } else {
+      assertSameKey(this.#model, operation, { invoked: this.#pending.get(process), completed: key }, location);
+      this.#pending.delete(process);
     }
     if (this.#order.timeConflict !== undefined) this.#orders.fork();
     this.#orders.add({ type: kind as StreamedEvent["type"], process, isWrite, value, key }, timestamp);

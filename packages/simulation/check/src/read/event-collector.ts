@@ -5,6 +5,7 @@ import { sameValue, showValue } from "../value.ts";
 import type { ClientEvent } from "./event-order.ts";
 import type { HistoryEvent } from "./event.ts";
 import {
+  assertSameKey,
   pickExtraFields,
   findOperation,
   ignoresResult,
@@ -126,12 +127,7 @@ export class EventCollector {
         location,
       );
     }
-    if (event.key !== undefined && operation.key !== undefined && !sameValue(event.key, operation.key)) {
-      throw new HistoryError(
-        `this ${f} was invoked on key ${showValue(operation.key)} but completes on key ${showValue(event.key)}. Use the same key in both events`,
-        location,
-      );
-    }
+    assertSameKey(this.#model, f, { invoked: operation.key, completed: event.key }, location);
     this.#addExtra(operation, event);
     if (type !== "ok" && this.#model.readsPartialOutput === true && Array.isArray(event.value)) {
       operation.partialOutput = event.value as readonly Value[];

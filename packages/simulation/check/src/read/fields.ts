@@ -69,6 +69,33 @@ export function splitKey(
   );
 }
 
+/**
+ * Checks a completion's key, if it has one, against its invocation's. The invocation has to name the key, because a
+ * write that never completes can still take effect.
+ *
+ * @throws HistoryError if they differ.
+ */
+export function assertSameKey(
+  model: RecordedModel,
+  f: string,
+  { invoked, completed }: { readonly invoked: Value | undefined; readonly completed: Value | undefined },
+  location: TextLocation,
+): void {
+  if (completed === undefined || sameValue(completed, invoked ?? null)) return;
+  if (invoked !== undefined) {
+    throw new HistoryError(
+      `this ${f} was invoked on key ${showValue(invoked)} but completes on key ${showValue(completed)}. Use the same key in both events`,
+      location,
+    );
+  }
+  if (model.partition === undefined) return;
+  throw new HistoryError(
+    `this ${f} completes on key ${showValue(completed)}, but its invocation has no key. ` +
+      'Add the key to every invocation, or rename the "key" field if it\'s only a label',
+    location,
+  );
+}
+
 /** A read has no input, so if it's invoked with [key null], the pair must name its key. */
 function isReadKey(model: RecordedModel, f: string, value: Value | undefined): boolean {
   if (model.operations?.[f] !== "nothing" || !Array.isArray(value)) return false;

@@ -117,10 +117,12 @@ export const quoteFields = (fields: readonly string[], conjunction: "and" | "or"
 
 /** Explains why a history that may have an unrecognized key has no verdict. */
 export function describePossibleKeys({ fields, location }: PossibleKeys, consequence: string): string {
-  const [subject, label] =
-    fields.length === 1 ? ["it's", "it's only a label"] : ["one of them is", "they're only labels"];
+  const advice =
+    fields.length === 1
+      ? `If it's the key, rename it to "key". If it's only a label`
+      : `If one of them is the key, rename it to "key". If several are, combine them into that field. If they're only labels`;
   return (
     `${formatLocation(location)}: ${quoteFields(fields, "or")} may be the key, and ${consequence}. ` +
-    `If ${subject} the key, rename it to "key". If ${label}, use --single-key (the singleKey option).`
+    `${advice}, use --single-key (the singleKey option).`
   );
 }

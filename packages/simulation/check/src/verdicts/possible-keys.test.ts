@@ -79,6 +79,7 @@ describe("an unrecognized field that could be the key", () => {
       operation("read", null, { table: 1, row: 2 }) +
       operation("read", null, { table: 2, row: 1 });
     expect(judgeText(text).verdict).toMatchObject(unknown('passes when it\'s split by "table" and "row"'));
+    expect(judgeText(text).verdict).toMatchObject(unknown("If several are, combine them"));
   });
 
   it("isn't taken for an ID if it repeats late", () => {
@@ -129,4 +130,54 @@ it("doesn't look for a key in Jepsen's [key value] pairs", async () => {
     {:process 1, :type :ok, :f :read, :value [5 1], :node "n2"}`;
   expect(judge(text)).toBe("holds");
   expect(await checkRegisterStream([text], { keyed: true })).toMatchObject({ verdict: "holds" });
+});
+
+describe("a completion's key", () => {
+  const [a, b] = [{ key: "a" }, { key: "b" }];
+
+  it.each([
+    [
+      operation("write", 1, {}, a) + operation("read", 1, {}, b),
+      'Line 2: this write completes on key "a", but its invocation has no key',
+    ],
+    [
+      operation("write", 1, a) + operation("read", 1, {}, a),
+      'Line 4: this read completes on key "a", but its invocation has no key',
+    ],
+    [
+      operation("write", 1, a) + operation("read", 1, a, b),
+      'Line 4: this read was invoked on key "a" but completes on key "b"',
+    ],
+  ])("has to match its invocation's: %#", async (text, message) => {
+    expect(() => judge(text)).toThrow(message);
+    await expect(checkRegisterStream([text])).rejects.toThrow(message);
+  });
+
+  it.each([
+    ["left out", operation("write", 1, a, {}) + operation("read", 1, a, {})],
+    ["null if there's no key", operation("write", 1, {}, { key: null }) + operation("read", 1, {})],
+  ])("can be %s", async (_, text) => {
+    expect(judge(text)).toBe("holds");
+    expect(await checkRegisterStream([text])).toMatchObject({ verdict: "holds" });
+  });
+
+  it("is ignored by a model without keys", () => {
+    expect(judge(operation("generate", 1, {}, a) + operation("generate", 2, {}, b))).toBe("holds");
+  });
+});
+
+describe("a g-set's pairs", () => {
+  const adds = operation("add", [1, 2], {}) + operation("add", [3, null], {});
+  const judgeSet = (text: string): string => judgeText(text, { model: "g-set" }).verdict.verdict;
+
+  it("are elements", () => {
+    const read = (...elements: readonly unknown[]): string => operation("read", elements, {});
+    expect([judgeSet(adds + read([1, 2], [3, null])), judgeSet(adds + read([1, 2]))]).toEqual(["holds", "violated"]);
+  });
+
+  it("are keys and elements if a read is invoked with a key", () => {
+    const readKey = (elements: readonly number[]): string => operation("read", [1, elements], { value: [1, null] }, {});
+    const add = operation("add", [1, 2], {});
+    expect([judgeSet(add + readKey([2])), judgeSet(add + readKey([]))]).toEqual(["holds", "violated"]);
+  });
 });
