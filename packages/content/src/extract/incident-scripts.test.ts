@@ -121,6 +121,8 @@ it.each([
   ["```sh check\nfalse\n```", 9],
   ["```sh fualt check\nfalse\n```", 9],
   ["```sh fault-check\nfalse\n```", 9],
+  ["```sh fault_check\nfalse\n```", 9],
+  ["```sh faultcheck\nfalse\n```", 9],
   ["```sh id=last check\nfalse\n```", 9],
   ["- ```bash Setup\n  false\n  ```", 9],
 ])("rejects a block that would never run: %j", (text, line) => {

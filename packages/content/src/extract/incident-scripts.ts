@@ -202,11 +202,11 @@ export const hasUnreadScript = (file: MarkdownFile): boolean =>
     .split("\n")
     .some((text, index) => (anyFence.test(text) || optionalFence.test(text)) && !isAccountedFor(index + 1, file));
 
-/** Rejects `sh check`, `sh check fault`, or `sh fualt check` where its author meant `sh fault check`. */
+/** Rejects `sh check`, `sh fualt check`, or `sh fault-check` where its author meant `sh fault check`. */
 function assertHasFaultMarker(node: Code, path: string): void {
   if (isFaultBlock(node) || !shellLanguages.has(node.lang?.toLowerCase() ?? "")) return;
   const words = listFenceAttributes(node).flatMap(([name, value]) => (value === undefined ? name.toLowerCase() : []));
-  const kind = markers.find((marker) => words.includes(marker) || words.includes(`fault-${marker}`));
+  const kind = markers.find((marker) => words.some((word) => word.replace(/^fault[^a-z]?/u, "") === marker));
   if (kind === undefined) return;
   throw new ContentError(
     { path, line: node.position?.start.line ?? 1 },
