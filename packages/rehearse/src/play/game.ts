@@ -40,7 +40,7 @@ interface GameOptions extends RehearsalOptions {
   readonly getWidth: () => number;
 }
 
-/** After this long, a game's control starts alongside it, so that the player doesn't have to wait as long again. */
+/** The delay before a game's control starts alongside it. Otherwise, grading would take as long as the game did. */
 const controlDelayMs = 30_000;
 
 /** Whether a grade differs from what doing nothing would get. That always fails, and never causes damage. */
