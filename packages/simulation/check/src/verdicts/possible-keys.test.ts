@@ -82,6 +82,22 @@ describe("an unrecognized field that could be the key", () => {
     expect(judgeText(text).verdict).toMatchObject(unknown("If several are, combine them"));
   });
 
+  it("withholds the verdict if there are too many to combine", () => {
+    const labels = (value: number): object => ({ a: value, b: value, c: value, d: value, e: value });
+    expect(judgeText(writeThenRead(labels(1), labels(2))).verdict).toMatchObject(unknown("too many combinations"));
+  });
+
+  it("is checked in both orders if the index and the time disagree", () => {
+    // As a single key, the first write explains the read in either order.
+    const text = [
+      "index,time,process,type,f,value,k",
+      "0,10,0,invoke,write,1,a\n1,20,0,ok,write,1,a",
+      "2,50,0,invoke,write,1,b\n3,60,0,ok,write,1,b",
+      "4,30,1,invoke,read,,b\n5,40,1,ok,read,1,b",
+    ].join("\n");
+    expect([judge(text), judgeText(text, { singleKey: true }).verdict.verdict]).toEqual(["unknown", "holds"]);
+  });
+
   it("isn't taken for an ID if it repeats late", () => {
     expect(judge(withIds((id) => id) + operation("read", 49, { id: 0 }))).toBe("unknown");
   });

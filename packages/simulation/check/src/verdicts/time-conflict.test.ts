@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkRegisterStream } from "../read/check-stream.ts";
 import { readHistory } from "../read/read-history.ts";
+import { RegisterStream } from "../register-stream.ts";
 import { judgeText } from "./judge-text.ts";
 
 type Event = readonly [process: number, type: string, f: string, value: unknown, time: number | undefined];
@@ -47,6 +48,12 @@ describe("an index that contradicts the time", () => {
     expect(judgeText(text)).toMatchObject({ verdict: { verdict }, recorded: { warnings: [] } });
     expect(await stream(text)).toMatchObject({ verdict });
     expect(readHistory(text, { model: "register" }).timeConflict).toBeDefined();
+  });
+
+  it("is found in a return that's timed before an earlier line's call", async () => {
+    const [[writeCall, writeReturn], [readCall, readReturn]] = [write(1, 10, 20), read(null, 30, 40)];
+    const text = numberLines([writeCall!, readCall!, writeReturn!, readReturn!]);
+    expect([judgeText(text).verdict.verdict, (await stream(text)).verdict]).toEqual(["unknown", "unknown"]);
   });
 
   it("is settled by removing either field", () => {
@@ -99,11 +106,28 @@ describe("an index that contradicts the time", () => {
     await expect(stream(text.replaceAll(/"index":\d+,/g, ""))).rejects.toThrow("Line 3: this event is out of order");
   });
 
+  const writes = Array.from({ length: 11_000 }, (_, value) => write(value, 10 * value, 10 * value + 5)).flat();
+
   it("is compared in a long stream, unless it reaches back too far", async () => {
-    const writes = Array.from({ length: 11_000 }, (_, value) => write(value, 10 * value, 10 * value + 5)).flat();
     const verdictWith = async (events: readonly Event[]): Promise<string> =>
       (await checkRegisterStream([numberLines([...writes, ...events])])).verdict;
     expect(await verdictWith(read(10_999, 109_994, 110_000))).toBe("holds");
     expect(await verdictWith(read(10_999, 1, 2))).toBe("unknown");
   });
+
+  it("doesn't excuse a violation that a stream found long before it", async () => {
+    const text = numberLines([...read(-7, 0, 0), ...writes, ...read(10_999, 109_994, 110_000)]);
+    expect(await checkRegisterStream([text])).toMatchObject({ verdict: "violated" });
+  });
+});
+
+it("keeps a write's return in one order of a stream out of the other", () => {
+  const original = new RegisterStream();
+  original.add({ type: "invoke", process: 0, isWrite: true, value: 1 });
+  const copy = original.clone();
+  original.add({ type: "ok", process: 0 });
+  const readInitial = (checker: RegisterStream): string | undefined =>
+    checker.add({ type: "invoke", process: 1 }) ?? checker.add({ type: "ok", process: 1, value: null });
+  expect([readInitial(copy), readInitial(copy)]).toEqual([undefined, undefined]);
+  expect(readInitial(original)).toBeDefined();
 });
