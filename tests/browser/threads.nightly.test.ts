@@ -9,6 +9,8 @@ import { TeamServer } from "./team-server.ts";
 const chapter = "/physics/replication/";
 /** The start of the chapter's second paragraph. */
 const sentence = "You could retype 954 writes by hand in less time than that";
+/** A slow run stays on a page long enough to get a "Continue reading" prompt, which isn't part of the chapter. */
+const paragraphs = "#lesson > p:not(.reading-position)";
 const password = "correct horse battery";
 
 const server = new TeamServer();
@@ -43,7 +45,7 @@ async function invite(owner: Page, role: string): Promise<string> {
 async function select(page: Page, paragraph: number, from: number, to: number): Promise<string> {
   await page.locator(".threads-header-row").waitFor();
   return page.evaluate(`(() => {
-    const block = document.querySelectorAll("#lesson > p")[${paragraph}];
+    const block = document.querySelectorAll("${paragraphs}")[${paragraph}];
     const range = document.createRange();
     range.setStart(block.firstChild, ${from});
     range.setEnd(block.firstChild, ${to});
@@ -185,7 +187,7 @@ describe.skipIf(whyNoChromium !== undefined)(
       await bob.goto(server.url + chapter);
       await bob.locator(".threads-header-row").waitFor();
       await bob.evaluate(`(() => {
-        const [, one, two] = document.querySelectorAll("#lesson > p");
+        const [, one, two] = document.querySelectorAll("${paragraphs}");
         getSelection().setBaseAndExtent(one.firstChild, 0, two.firstChild, 9);
         one.scrollIntoView({ block: "center" });
       })()`);
