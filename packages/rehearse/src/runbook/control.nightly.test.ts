@@ -40,9 +40,10 @@ it.skipIf(!canRun)("tells a slow player's fix from a fault that ends by itself",
   const fix = `psql -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"`;
   const controls = await Promise.all([playSlowly(lockFor(80), "ls /srv; sleep 10"), playSlowly(lockFor(3600), fix)]);
   expect(controls).toMatchObject([
-    { name: "control", verdict: "unknown", saw: expect.stringContaining("ends by itself") },
+    { name: "control", verdict: "unknown" },
     { name: "control", verdict: "passed" },
   ]);
+  expect(controls[0]!.saw).toContain("ends by itself");
 });
 
 it.skipIf(!canRun)("doesn't pass a runbook that only outlasts the fault", { timeout: 400_000 }, async () => {
