@@ -44,6 +44,11 @@ describe.skipIf(whyNoChromium !== undefined)("the history checker page", () => {
         .getByLabel("Or open a file")
         .setInputFiles({ name: "other.csv", mimeType: "text/csv", buffer: Buffer.from(history) });
       await page.getByRole("heading", { name: "No verdict" }).waitFor();
+      await page.getByLabel("Keys", { exact: true }).selectOption("single");
+      await page.getByRole("heading", { name: "✓ Linearizable" }).waitFor();
+      await page.getByLabel("Paste a history").fill(history.replace("node", "table"));
+      await page.getByRole("button", { name: "Check", exact: true }).click();
+      await page.getByRole("heading", { name: "No verdict" }).waitFor();
     });
   });
 

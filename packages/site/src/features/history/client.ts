@@ -203,7 +203,8 @@ const openLink = async (): Promise<void> => {
 form.hidden = false;
 editor.addEventListener("input", () => {
   closeFile();
-  // The old verdict and link don't apply to the new text.
+  // The old verdict, link, and declaration of a single key don't apply to the new text.
+  keys.value = "";
   worker?.terminate();
   result.replaceChildren();
   shareStatus.textContent = "";
