@@ -7,7 +7,7 @@ it.each([
   ["packages/base/kernel", "fast", "sources", "packages/base/kernel"],
   ["packages/cli --package", "fast", "package", "packages/cli"],
   ["--slow", "slow", "package", ""],
-  ["--slow --skip-unchanged --shard=1/4", "slow", "package", "--shard=1/4"],
+  ["--slow --shard=1/4", "slow", "package", "--shard=1/4"],
   ["--slow --maxWorkers 2 -t backup", "slow", "package", "--maxWorkers 2 -t backup"],
   ["--slow packages/server -t backup", "slow,nightly", "sources", "packages/server -t backup"],
   ["--slow --package packages/cli", "slow,nightly", "package", "packages/cli"],

@@ -14,8 +14,7 @@ export interface RunPlan {
   readonly vitestArgs: readonly string[];
 }
 
-/** `--skip-unchanged` has no effect, and is only accepted for older scripts. */
-const ownFlags = new Set(["--slow", "--nightly", "--package", "--skip-unchanged"]);
+const ownFlags = new Set(["--slow", "--nightly", "--package"]);
 
 /** Decides what the arguments of `npm test` run. `npm run test:slow` adds `--slow`, and `.ci/run all` adds `--nightly`. */
 export function planRun(args: readonly string[]): RunPlan {
