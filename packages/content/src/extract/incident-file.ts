@@ -10,7 +10,12 @@ import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { readIncidentDir } from "./incident-dir.ts";
 import type { BundledFile } from "./incident-dir.ts";
-import { assertNoUnreadScript, hasUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
+import {
+  assertNoHiddenScript,
+  assertNoUnreadScript,
+  hasUnreadScript,
+  readIncidentScripts,
+} from "./incident-scripts.ts";
 import type { IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
 import { reduceDirectives } from "./reduce-directives.ts";
@@ -96,9 +101,12 @@ const blankHiddenText = (text: string): string =>
     text,
   );
 
+const blankFrontMatter = (text: string): string =>
+  text.replace(frontMatterPattern, (block) => block.replaceAll(/./gu, ""));
+
 /** Parses a file. Blank lines replace its front matter and hidden text, so that line numbers stay the same. */
 function readBody(text: string): MarkdownFile {
-  const body = blankHiddenText(text.replace(frontMatterPattern, (block) => block.replaceAll(/./gu, "")));
+  const body = blankHiddenText(blankFrontMatter(text));
   const tree = readMarkdown(body);
   const lines = body.split("\n");
   // A script's comments start with "#" too, so only paragraphs are repaired.
@@ -136,6 +144,7 @@ export function parseIncidentFile(markdown: string, path: string): IncidentFile 
 }
 
 function readIncident(text: string, path: string): IncidentFile {
+  assertNoHiddenScript(blankFrontMatter(text), path);
   const file = readBody(text);
   reduceDirectives(file);
   const nodes = file.tree.children;

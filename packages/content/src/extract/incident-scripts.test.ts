@@ -125,13 +125,16 @@ it.each([
   ["```sh faultcheck\nfalse\n```", 9],
   ["```sh id=last check\nfalse\n```", 9],
   ["- ```bash Setup\n  false\n  ```", 9],
+  ["%%\n```sh fault check\nfalse\n```\n%%", 10],
+  ["A stray <!-- mark.\n\n```sh fault check\nfalse\n```", 11],
+  ["<div hidden>\n\n```sh fault check\nfalse\n```\n\n</div>", 11],
+  ['<div style="display: none">\n\n- ~~~bash Fault setup\n  false\n  ~~~\n\n</div>', 11],
 ])("rejects a block that would never run: %j", (text, line) => {
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));
 });
 
 it.each([
-  "%%\n```sh fault check\nfalse\n```\n%%",
-  "<div hidden>\n\n```sh fault check\nfalse\n```\n\n</div>",
+  "<div hidden>\n\n```sh\nfalse\n```\n\n</div>",
   "<!--\n```sh fault check\nfalse\n```\n-->",
   "````md\n```sh fault check\nfalse\n```\n````",
   "<!--\n```sh check\nfalse\n```\n-->",
@@ -139,4 +142,9 @@ it.each([
   '```sh id=check title="Run the check"\ntrue\n```',
 ])("ignores a block that's commented out or quoted: %j", (text) => {
   expect(parseIncidentFile(playable + text, "a.md").check).toBeUndefined();
+});
+
+it("points to a hidden fault, instead of reporting that there's none", () => {
+  const file = "---\ntitle: Ours\n---\n## Alert\n\nDown.\n\n%%\n~~~sh fault\nx\n~~~\n%%\n";
+  expect(() => parseIncidentFile(file, "a.md")).toThrow(/^a\.md:9: .*is in hidden text/u);
 });

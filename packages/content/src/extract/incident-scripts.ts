@@ -2,6 +2,7 @@
 import type { Code, Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import { ContentError } from "../content-error.ts";
+import { removeHiddenText } from "../pages/hidden-text.ts";
 import { listFenceAttributes } from "../parse/fence-attributes.ts";
 import {
   commonOptionNames,
@@ -229,5 +230,25 @@ export function assertNoUnreadScript(file: MarkdownFile, path: string): void {
     if (isAccountedFor(line, file)) continue;
     const hint = `Mark it "sh fault ${kind}" with ordinary spaces, don't indent it, and put a blank line above it.`;
     throw new ContentError({ path, line }, `This ${kind} block isn't read as a script, so it would never run.`, hint);
+  }
+}
+
+const faultFence = /(?:`{3,}|~{3,})[^\S\n]*\w+[^\S\n]+fault\b/iu;
+
+/**
+ * Rejects a script in a hidden element or an Obsidian comment. Its author may have only meant to hide a spoiler, and
+ * skipping a check would let a harmful fix pass. An HTML comment is the way to disable a block.
+ *
+ * @throws ContentError
+ */
+export function assertNoHiddenScript(markdown: string, path: string): void {
+  for (const { start, end, isStandard, isUnclosed } of removeHiddenText(markdown).spans) {
+    const fence = isStandard && !isUnclosed ? null : faultFence.exec(markdown.slice(start, end));
+    if (fence === null) continue;
+    throw new ContentError(
+      { path, line: markdown.slice(0, start + fence.index).split("\n").length },
+      'This "sh fault" block is in hidden text, so it would never run.',
+      "Move it into the visible text, where the page folds it. To disable it, put it in <!-- and --> instead.",
+    );
   }
 }
