@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { runFieldbookWith, useTempDir } from "../../../fieldbook.fixture.ts";
@@ -201,7 +201,10 @@ it("doesn't start an incident that `rehearse` would reject", async () => {
     "pages/ops/memory.md": runbook.replace("redis-full", "broken"),
     "pages/broken.md": "## Alert\n\nIt's down.\n\n~~~sh fault\nif true; then\n~~~\n",
   });
-  const { code, out, listCalls } = await runTest(passed, [dir]);
+  const { dir: standInDir, environment, listCalls } = createStandIns({ podman: {} }, passed);
+  // Bash finds the syntax error.
+  symlinkSync("/bin/bash", join(standInDir, "bin", "bash"));
+  const { code, out } = await runFieldbookWith(environment, "edition", "test", "--container", dir);
   expect([code, out, listCalls()]).toEqual([
     2,
     expect.stringContaining("broken.md:6: The fault block has a syntax"),
