@@ -13,6 +13,7 @@ import type { BundledFile } from "./incident-dir.ts";
 import {
   assertNoHiddenScript,
   assertNoUnreadScript,
+  findHiddenScript,
   hasUnreadScript,
   readIncidentScripts,
 } from "./incident-scripts.ts";
@@ -189,8 +190,12 @@ export function hasIncidentScript(markdown: string): boolean {
   if (!/(?:```|~~~).*\sfault\b/iu.test(markdown)) return false;
   const text = markdown.replaceAll(/\r\n?/gu, "\n");
   try {
-    const file = readWithinLimits(text, "", () => readBody(text));
-    return containsFault(file.tree) || hasUnreadScript(file);
+    return readWithinLimits(text, "", () => {
+      const file = readBody(text);
+      return (
+        containsFault(file.tree) || hasUnreadScript(file) || findHiddenScript(blankFrontMatter(text)) !== undefined
+      );
+    });
   } catch (error) {
     // It's over a limit, which `parseIncidentFile` reports with the file's name.
     if (error instanceof ContentError) return true;

@@ -129,6 +129,11 @@ it.each([
   ["A stray <!-- mark.\n\n```sh fault check\nfalse\n```", 11],
   ["<div hidden>\n\n```sh fault check\nfalse\n```\n\n</div>", 11],
   ['<div style="display: none">\n\n- ~~~bash Fault setup\n  false\n  ~~~\n\n</div>', 11],
+  ["<div hidden>\n```sh fault check\nfalse\n```\n</div>", 10],
+  ["<!-- Never closed\n\n```sh fault check\nfalse\n```", 11],
+  ["A stray <!-- mark.\n\n```sh fault check\nfalse\n```\n\n~~~mermaid\ngraph LR\nA --> B\n~~~", 11],
+  ["- <!-- A stray mark.\n\n```sh fault check\nfalse\n```\n\n<!-- A note. -->", 11],
+  ["[//]: # (\n```sh fault check\nfalse\n```\n)", 10],
 ])("rejects a block that would never run: %j", (text, line) => {
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));
 });
@@ -136,6 +141,10 @@ it.each([
 it.each([
   "<div hidden>\n\n```sh\nfalse\n```\n\n</div>",
   "<!--\n```sh fault check\nfalse\n```\n-->",
+  "<details>\n<!--\n```sh fault check\nfalse\n```\n-->\n</details>",
+  "<div hidden>\n\n<!--\n```sh fault check\nfalse\n```\n-->\n\n</div>",
+  "%% TODO: add a ```sh fault check``` block. %%",
+  "%%\n```text fault codes\nE1\n```\n%%",
   "````md\n```sh fault check\nfalse\n```\n````",
   "<!--\n```sh check\nfalse\n```\n-->",
   "```http request\nGET /\n```",

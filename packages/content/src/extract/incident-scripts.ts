@@ -1,9 +1,11 @@
 /** Reads the `sh fault` blocks in a team's own incident. These names can change in any release. */
 import type { Code, Nodes } from "mdast";
 import { visit } from "unist-util-visit";
+import type { Span } from "../anchors/sentences.ts";
 import { ContentError } from "../content-error.ts";
 import { removeHiddenText } from "../pages/hidden-text.ts";
 import { listFenceAttributes } from "../parse/fence-attributes.ts";
+import { readMarkdown } from "../parse/markdown.ts";
 import {
   commonOptionNames,
   ownOptionNames,
@@ -177,12 +179,13 @@ export function readIncidentScripts(nodes: readonly Code[], path: string): Incid
 
 const optionalFence = new RegExp(String.raw`^[\s>]*(?:\x60{3,}|~{3,})\s*\w+\s+fault\s+(${markers.join("|")})\b`, "iu");
 
+const isComment = (node: Nodes): boolean => node.type === "html" && node.value.trimStart().startsWith("<!--");
+
 /** Whether a node is one of the file's scripts that starts on a line, or quotes that line as an example or a comment. */
 function accountsFor(node: Nodes, line: number, source: string): boolean {
   const { start, end } = node.position!;
   if (line < start.line || line > end.line) return false;
-  if (node.type === "html") return node.value.trimStart().startsWith("<!--");
-  if (node.type !== "code") return false;
+  if (node.type !== "code") return isComment(node);
   const isFenced = source.startsWith("```", start.offset) || source.startsWith("~~~", start.offset);
   return line === start.line ? isFaultBlock(node) : isFenced;
 }
@@ -233,22 +236,54 @@ export function assertNoUnreadScript(file: MarkdownFile, path: string): void {
   }
 }
 
-const faultFence = /(?:`{3,}|~{3,})[^\S\n]*\w+[^\S\n]+fault\b/iu;
+const contains = ({ start, end }: Span, offset: number): boolean => offset >= start && offset < end;
+
+/** An opening fence anywhere in a line, since Markdown doesn't read one that's right below a tag. It skips code spans. */
+const faultFence = new RegExp(
+  String.raw`(?:\x60{3}|~{3})[^\S\n]*\w+[^\S\n]+fault(?:[^\S\n]*|[^\S\n]+(?:${markers.join("|")}|[\w-]+=)[^\x60\n]*)$`,
+  "gimu",
+);
 
 /**
- * Rejects a script in a hidden element or an Obsidian comment. Its author may have only meant to hide a spoiler, and
- * skipping a check would let a harmful fix pass. An HTML comment is the way to disable a block.
+ * Returns the line of a script that's in hidden text, unless Markdown reads it as part of a closed HTML comment. For
+ * example, a stray "<!--" in a sentence hides everything up to the next "-->", but doesn't disable the scripts there.
+ */
+export function findHiddenScript(markdown: string): number | undefined {
+  const spans = removeHiddenText(markdown).spans.filter(({ start, end }) =>
+    /```|~~~/u.test(markdown.slice(start, end)),
+  );
+  if (spans.length === 0) return undefined;
+  const scripts: number[] = [];
+  const comments: Span[] = [];
+  visit(readMarkdown(markdown), (node) => {
+    const span = { start: node.position?.start.offset ?? 0, end: node.position?.end.offset ?? 0 };
+    if (node.type === "code" && isFaultBlock(node)) scripts.push(span.start);
+    if (isComment(node)) comments.push(span);
+  });
+  const fences = [...markdown.matchAll(faultFence)].map(({ index }) => index);
+  const liveFences = fences.filter((offset) => !comments.some((comment) => contains(comment, offset)));
+  for (const span of spans) {
+    let unreadFences = span.isStandard ? [] : liveFences;
+    if (span.isUnclosed) unreadFences = fences;
+    const offset = [...scripts, ...unreadFences].find((candidate) => contains(span, candidate));
+    if (offset !== undefined) return markdown.slice(0, offset).split("\n").length;
+  }
+  return undefined;
+}
+
+/**
+ * Rejects a script in hidden text. Its author may have only meant to hide a spoiler, and skipping a check would let a
+ * harmful fix pass. An HTML comment is the way to disable a block.
  *
  * @throws ContentError
  */
 export function assertNoHiddenScript(markdown: string, path: string): void {
-  for (const { start, end, isStandard, isUnclosed } of removeHiddenText(markdown).spans) {
-    const fence = isStandard && !isUnclosed ? null : faultFence.exec(markdown.slice(start, end));
-    if (fence === null) continue;
-    throw new ContentError(
-      { path, line: markdown.slice(0, start + fence.index).split("\n").length },
-      'This "sh fault" block is in hidden text, so it would never run.',
-      "Move it into the visible text, where the page folds it. To disable it, put it in <!-- and --> instead.",
-    );
-  }
+  const line = findHiddenScript(markdown);
+  if (line === undefined) return;
+  throw new ContentError(
+    { path, line },
+    'This "sh fault" block is in hidden text, so it would never run.',
+    "Move it into the visible text, where the page folds it, or remove a stray <!-- above it. " +
+      "To disable it, put it between <!-- and -->, each on its own line, with a blank line above the comment.",
+  );
 }

@@ -94,7 +94,7 @@ export class PageReader {
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
-    const { tree, context, frontMatter, facts, original, visible, hasDiagrams } = this.#parse(
+    const { tree, context, frontMatter, facts, original, body, visible, hasDiagrams } = this.#parse(
       dir,
       file,
       toChapterId(file),
@@ -116,9 +116,11 @@ export class PageReader {
     this.pages.set(id, { id, source, dir, facts, ...hashes, hasDiagrams, links, namedBlocks, anchors });
     const title = frontMatter.title || heading || name;
     const summary = frontMatter.summary || findSummary(tree) || title;
-    const incidentAlert = containsFault(tree)
-      ? findPlayableAlert(removeHiddenMarkup(visible).text, source.path)
-      : undefined;
+    // The visible text may be playable even though `fieldbook rehearse` rejects the file.
+    const incidentAlert =
+      containsFault(tree) && findPlayableAlert(body, source.path) !== undefined
+        ? findPlayableAlert(removeHiddenMarkup(visible).text, source.path)
+        : undefined;
     return {
       id,
       path: source.path,
@@ -190,7 +192,7 @@ export class PageReader {
       rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));
     }
     this.warnings.push(...(test?.problems ?? []));
-    return { tree, context, frontMatter, facts, original, visible: visible.text, hasDiagrams };
+    return { tree, context, frontMatter, facts, original, body, visible: visible.text, hasDiagrams };
   }
 
   #getIncidentFinder(dir: EditionDir): IncidentFinder {

@@ -22,6 +22,7 @@ it.each([
   [block(""), 1, "There's no alert"],
   [incident(block("setup")), 1, "There's no fault to run"],
   [incident("!!! note\n\n    ```sh fault\n    false\n    ```"), 1, "There's no fault to run"],
+  [incident("%%\n", block(""), "%%\n"), 6, "is in hidden text"],
   [incident(block("", "true\nif then (")), 7, "The fault block has a syntax error"],
   [incident(block("", "if true; then")).replaceAll("\n", "\r\n"), 6, "The fault block has a syntax error"],
   [incident(block("check", "cat <<END\na"), block("")), 7, "The check block has a syntax error"],
