@@ -157,3 +157,12 @@ it("points to a hidden fault, instead of reporting that there's none", () => {
   const file = "---\ntitle: Ours\n---\n## Alert\n\nDown.\n\n%%\n~~~sh fault\nx\n~~~\n%%\n";
   expect(() => parseIncidentFile(file, "a.md")).toThrow(/^a\.md:9: .*is in hidden text/u);
 });
+
+it("rejects a hidden block that's right below a tag, whatever its marker's case", () => {
+  const file = `${playable}<div hidden>\n~~~Bash Fault Check\nfalse\n~~~\n</div>`;
+  expect(() => parseIncidentFile(file, "a.md")).toThrow(/^a\.md:10: .*is in hidden text/u);
+});
+
+it("doesn't look for hidden text in the front matter", () => {
+  expect(parseIncidentFile(`---\ntitle: A stray <!-- mark\n---\n${playable}`, "a.md").fault).toBe("x");
+});
