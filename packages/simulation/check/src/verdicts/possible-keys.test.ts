@@ -197,3 +197,13 @@ describe("a g-set's pairs", () => {
     expect([judgeSet(add + readKey([2])), judgeSet(add + readKey([]))]).toEqual(["holds", "violated"]);
   });
 });
+
+it("rejects a second completion in a stream", async () => {
+  const text = `${operation("write", 1, {})}{"process":0,"type":"ok","f":"write","value":1}\n`;
+  await expect(checkRegisterStream([text])).rejects.toThrow("Line 3: process 0 completes an operation it never");
+});
+
+it("compares the keys in a stream's [key value] pairs", async () => {
+  const text = operation("write", ["a", 1], {}, { value: ["b", 1] });
+  await expect(checkRegisterStream([text], { keyed: true })).rejects.toThrow('completes on key "b"');
+});
