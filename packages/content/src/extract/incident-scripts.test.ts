@@ -143,7 +143,7 @@ it.each([
   "<!--\n```sh fault check\nfalse\n```\n-->",
   "<details>\n<!--\n```sh fault check\nfalse\n```\n-->\n</details>",
   "<div hidden>\n\n<!--\n```sh fault check\nfalse\n```\n-->\n\n</div>",
-  "%% TODO: add a ```sh fault check``` block. %%",
+  "%% Ada will add a ```sh fault check``` block. %%",
   "%%\n```text fault codes\nE1\n```\n%%",
   "````md\n```sh fault check\nfalse\n```\n````",
   "<!--\n```sh check\nfalse\n```\n-->",
