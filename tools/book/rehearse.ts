@@ -1,8 +1,14 @@
 // npm run rehearse: runs every runbook and every control against every complication. Run it before a release.
 // `npm run rehearse -- failover --write` runs each control against its own complication, and stores the page's result.
 import { isUserError } from "@fieldbook/kernel";
-import { formatRun, incidents, readHandbookRunbook, runRunbook } from "@fieldbook/rehearse";
-import type { Incident } from "@fieldbook/rehearse";
+import {
+  formatRun,
+  incidents as builtIn,
+  listMarkdownIncidents,
+  readHandbookRunbook,
+  runRunbook,
+} from "@fieldbook/rehearse";
+import type { AnyIncident, FileIncident, Incident } from "@fieldbook/rehearse";
 import {
   buildResult,
   getResultFile,
@@ -33,7 +39,7 @@ async function runAll<Item, Result>(items: readonly Item[], run: (item: Item) =>
   return results;
 }
 
-async function runControls(incident: Incident) {
+async function runControls(incident: AnyIncident) {
   const controls = (await loadControls(incident)).filter(({ name }) => name.includes(values.control ?? ""));
   const isWholeTable = values.write !== true && values.control === undefined;
   const cells = controls.flatMap((control) =>
@@ -74,6 +80,13 @@ async function runTable(incident: Incident): Promise<boolean> {
   return ok;
 }
 
+/** It has no runbook, so there's no result to store. */
+async function runFileTable(incident: FileIncident): Promise<boolean> {
+  print(`\n${incident.name}`);
+  return (await runControls(incident)).every(({ ok }) => ok);
+}
+
+const incidents = [...builtIn, ...listMarkdownIncidents()];
 const selected = incidents.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
 if (selected.length < positionals.length || (values.write === true && values.control !== undefined)) {
   process.stderr.write(
@@ -86,4 +99,6 @@ if (!controlNames.some((name) => name.includes(values.control ?? ""))) {
   process.stderr.write(`No control's name includes "${values.control}". Choose from:\n${controlNames.join("\n")}\n`);
   process.exit(2);
 }
-for (const incident of selected) if (!(await runTable(incident))) process.exitCode = 1;
+for (const incident of selected) {
+  if (!(await (incident.file === undefined ? runTable(incident) : runFileTable(incident)))) process.exitCode = 1;
+}

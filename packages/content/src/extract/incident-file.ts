@@ -10,8 +10,10 @@ import { findStrayFault, listCodeBlocks, listHiddenFaults } from "./fault-blocks
 import { readIncidentDir } from "./incident-dir.ts";
 import type { BundledFile } from "./incident-dir.ts";
 import { assertHasFaultMarker, readIncidentScripts } from "./incident-scripts.ts";
-import type { IncidentScripts, OwnScripts } from "./incident-scripts.ts";
+import type { Fault, IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
+import type { SectionName } from "./incident-sections.ts";
+import { splitByVariation } from "./incident-variations.ts";
 import { reducePage } from "./reduce-page.ts";
 import { readRichText } from "./rich-text.ts";
 import type { TextBlock } from "./rich-text.ts";
@@ -28,22 +30,33 @@ export type IncidentFile = IncidentScripts & IncidentContent;
 /** An incident with `on=ours`. */
 export type OwnIncidentFile = OwnScripts & IncidentContent;
 
-interface IncidentContent {
-  /** As the user typed it. */
-  readonly path: string;
-  readonly title: string;
-  readonly alert: string;
+/** A fault, and the text that gives it away. */
+interface Variation extends Fault {
   readonly hints: readonly IncidentHint[];
   /** Empty if the file doesn't say. */
   readonly whatHappened: string;
   /** `alert` and `whatHappened` are each one line. These have their paragraphs, lists, and links. */
   readonly richText: RichSections;
+}
+
+/** The fields of `Variation` are the first one's, until `selectVariation` picks another. */
+interface IncidentContent extends Variation {
+  /** Absent if the fault block has no `variation=`. */
+  readonly variations?: readonly Variation[];
+  /** As the user typed it. */
+  readonly path: string;
+  readonly title: string;
+  readonly alert: string;
+  /** The author's description of the system, for the player. */
+  readonly briefing?: readonly TextBlock[];
   /** The lines of the `sh fault` blocks that are commented out, if there are any. */
   readonly disabledLines?: readonly number[];
   /** The contents of `filesDir`, sorted by path. Only `loadIncidentFile` reads them. */
   readonly files?: readonly BundledFile[];
-  /** Set if the file is an edition's page: the name that plays it, and the key that a person's pass is saved under. */
+  /** For an edition's page or a stock incident: the name that plays it, and the key that a pass is saved under. */
   readonly page?: { readonly name: string; readonly key: string } | undefined;
+  /** Set if it's one of the handbook's. That only changes how it's introduced, and never its grade. */
+  readonly isStock?: true;
 }
 
 type RichSections = Readonly<Record<"alert" | "whatHappened", readonly TextBlock[]>>;
@@ -115,8 +128,43 @@ function findLostScript(page: ParsedPage): ContentError | undefined {
   );
 }
 
+const hasText = (node: RootContent): boolean => joinText(listShownBlocks([node])) !== "";
+
+const readSection = (nodes: readonly RootContent[], name: SectionName): readonly RootContent[] =>
+  findSection(nodes, name, hasText)?.nodes ?? [];
+
+/** A variation's hints follow the shared ones, which give less away. Its cause comes before the shared lesson. */
+function readVariations(
+  faults: readonly Fault[],
+  nodes: readonly RootContent[],
+  alert: readonly TextBlock[],
+): readonly Variation[] {
+  const lines = faults.flatMap(({ variation, faultLine }) => (variation === undefined ? [] : faultLine));
+  const { shared, own } = splitByVariation(nodes, lines);
+  const [sharedHints, sharedCause] = [readHints(readSection(shared, "hints")), readSection(shared, "whatHappened")];
+  return faults.map((fault, index) => {
+    const cause = [...readSection(own[index] ?? [], "whatHappened"), ...sharedCause];
+    return {
+      ...fault,
+      hints: [...sharedHints, ...readHints(readSection(own[index] ?? [], "hints"))],
+      whatHappened: joinText(listShownBlocks(cause)),
+      richText: { alert, whatHappened: readRichText(cause) },
+    };
+  });
+}
+
+/** Returns the file with the fault and the text of the variation that a seed selects, by its remainder. */
+export const selectVariation = <File extends IncidentFile>(file: File, seed: number): File => ({
+  ...file,
+  ...file.variations?.[seed % file.variations.length],
+});
+
+/** Returns the file once for each variation. */
+export const listVariations = <File extends IncidentFile>(file: File): readonly File[] =>
+  file.variations?.map((_, seed) => selectVariation(file, seed)) ?? [file];
+
 /**
- * Reads the title, the alert, the fault, the hints, and what happened. Everything else is ignored.
+ * Reads the title, the alert, the briefing, the faults, the hints, and what happened. Everything else is ignored.
  *
  * @throws ContentError
  */
@@ -129,10 +177,9 @@ function readIncident(page: ParsedPage): IncidentFile {
   if (lost !== undefined) throw lost;
   const blocks = listCodeBlocks(page);
   for (const block of blocks) assertHasFaultMarker(block, path);
-  const scripts = readIncidentScripts(blocks.filter(isFaultBlock), page);
+  const { faults, ...scripts } = readIncidentScripts(blocks.filter(isFaultBlock), page);
   const disabledLines = listHiddenFaults(page).map(({ line }) => line);
   const nodes = reducePage(page);
-  const hasText = (node: RootContent): boolean => joinText(listShownBlocks([node])) !== "";
   const alert = findSection(nodes, "alert", hasText);
   if (alert === undefined) {
     const hint = 'Add a heading "## Alert" or "## Detection", followed by the text that pages the player.';
@@ -140,14 +187,17 @@ function readIncident(page: ParsedPage): IncidentFile {
   }
   const hints = findSection(nodes, "hints", hasText);
   const whatHappened = findSection(nodes, "whatHappened", hasText);
+  const briefing = readRichText(readSection(nodes, "briefing"));
+  const variations = readVariations(faults, nodes, readRichText(alert.nodes));
+  const first = variations[0]!;
   return {
     path,
     title: readTitle(nodes, [alert.heading, hints?.heading, whatHappened?.heading], page),
     alert: joinText(listShownBlocks(alert.nodes)),
     ...scripts,
-    hints: readHints(hints?.nodes ?? []),
-    whatHappened: joinText(listShownBlocks(whatHappened?.nodes ?? [])),
-    richText: { alert: readRichText(alert.nodes), whatHappened: readRichText(whatHappened?.nodes ?? []) },
+    ...first,
+    ...(first.variation !== undefined && { variations }),
+    ...(briefing.length > 0 && { briefing }),
     ...(disabledLines.length > 0 && { disabledLines }),
   };
 }

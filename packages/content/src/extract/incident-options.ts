@@ -1,6 +1,7 @@
 /** Reads the options on an incident's `sh fault` block, such as `on=ours hosts=redis,worker`. */
 import { toPrintable, toSingleLine } from "@fieldbook/kernel/printable";
 import { ContentError } from "../content-error.ts";
+import type { Difficulty } from "./runbook-steps.ts";
 
 /** A fault block's options, and the location of its opening fence. */
 export interface FaultFence {
@@ -19,10 +20,16 @@ export interface OwnOptions {
   readonly within: number;
   /** The name of the directory next to the file that the sandbox gets at /srv/files. */
   readonly filesDir?: string | undefined;
+  /** Whether a game leaves the healthy system's own grade to a second copy, which takes it during play. */
+  readonly startsQuickly: boolean;
 }
 
-export const commonOptionNames = ["on", "name", "may-change", "data-loss"];
-export const ownOptionNames = ["hosts", "packages", "files", "within"];
+/** These describe one fault, so each variation has its own. */
+export const variationOptionNames = ["variation", "may-change", "data-loss"];
+export const commonOptionNames = ["on", "name", "lesson", "difficulty", ...variationOptionNames];
+export const ownOptionNames = ["hosts", "packages", "files", "within", "start"];
+
+const difficulties: readonly Difficulty[] = ["easy", "medium", "hard"];
 
 const maxNameLength = 40;
 const maxHosts = 8;
@@ -61,6 +68,40 @@ export function readName(fence: FaultFence): string | undefined {
   if (name !== "" && !name.startsWith('"') && name.length <= maxNameLength) return name;
   const problem = `name takes 1 to ${maxNameLength} characters.`;
   throw reject(fence, problem, 'Write it as it would start a sentence, as in name="The build queue".');
+}
+
+/** The name is a key in saved progress and in links, and is safe in a shell without quotes. */
+export function readVariationName(fence: FaultFence): string | undefined {
+  if (!fence.options.has("variation")) return undefined;
+  const name = fence.options.get("variation") ?? "";
+  if (/^[a-z][a-z\d-]{0,39}$/u.test(name)) return name;
+  const hint = "Use up to 40 lowercase letters, digits, and hyphens, starting with a letter, as in variation=cut-off.";
+  throw reject(fence, name === "" ? '"variation" has no value.' : `"${name}" isn't a valid variation name.`, hint);
+}
+
+export function readLesson(fence: FaultFence): string | undefined {
+  if (!fence.options.has("lesson")) return undefined;
+  const lesson = fence.options.get("lesson") ?? "";
+  if (/^\w[\w/-]*(?:#[\w-]+)?$/u.test(lesson)) return lesson;
+  const hint = "Write the ID that `fieldbook docs` takes, as in lesson=physics/replication#split-brain.";
+  throw reject(fence, lesson === "" ? '"lesson" has no value.' : `"${lesson}" isn't the ID of a page.`, hint);
+}
+
+export function readDifficulty(fence: FaultFence): Difficulty | undefined {
+  if (!fence.options.has("difficulty")) return undefined;
+  const value = fence.options.get("difficulty") ?? "";
+  const difficulty = difficulties.find((name) => name === value.toLowerCase());
+  if (difficulty !== undefined) return difficulty;
+  const problem = value === "" ? '"difficulty" has no value.' : `difficulty can't be "${value}".`;
+  throw reject(fence, problem, "Write easy, medium, or hard.");
+}
+
+function readStart(fence: FaultFence): boolean {
+  if (!fence.options.has("start")) return false;
+  const value = fence.options.get("start") ?? "";
+  if (value.toLowerCase() === "quick") return true;
+  const problem = value === "" ? '"start" has no value.' : `start can't be "${value}".`;
+  throw reject(fence, problem, "Write start=quick, or remove it.");
 }
 
 function readHosts(fence: FaultFence): readonly string[] {
@@ -131,4 +172,5 @@ export const readOwnOptions = (fence: FaultFence): OwnOptions => ({
   packages: readPackages(fence),
   within: readWithin(fence),
   filesDir: readFilesDir(fence),
+  startsQuickly: readStart(fence),
 });

@@ -7,8 +7,13 @@ import { readRunbookPage } from "./runbook-page.ts";
 
 /** Each block takes three lines, so they start on lines 1, 4, and 7. */
 const block = (options: string, code = "true"): string => `~~~sh fault ${options}\n${code}\n~~~\n`;
-const read = (...blocks: string[]) =>
-  readIncidentScripts(readMarkdown(blocks.join("")).children as Code[], { path: "a.md", body: "" });
+
+/** Returns the scripts along with their first fault. */
+function read(...blocks: string[]) {
+  const nodes = readMarkdown(blocks.join("")).children as Code[];
+  const { faults, ...scripts } = readIncidentScripts(nodes, { path: "a.md", body: "" });
+  return { ...scripts, ...faults[0]! };
+}
 
 it("reads the blocks in any order", () => {
   expect(read(block("check", "test"), block("may-change=a on=checkout", "break"), block("Setup", "add"))).toEqual({
@@ -72,6 +77,7 @@ it("reads a team's own system", () => {
     packages: ["g++", "redis-server"],
     filesDir: "queue",
     within: 9,
+    startsQuickly: false,
     isLossPermanent: true,
     mayChange: [],
     fault: "break",

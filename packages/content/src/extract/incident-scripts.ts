@@ -9,13 +9,18 @@ import {
   commonOptionNames,
   ownOptionNames,
   readDataLoss,
+  readDifficulty,
+  readLesson,
   readMayChange,
   readName,
   readOn,
   readOwnOptions,
+  readVariationName,
+  variationOptionNames,
 } from "./incident-options.ts";
 import type { OwnOptions } from "./incident-options.ts";
 import { getLine, isArchivesBlock, isFaultBlock, shellLanguages } from "./runbook-steps.ts";
+import type { Difficulty } from "./runbook-steps.ts";
 
 export interface IncidentScript {
   readonly code: string;
@@ -23,16 +28,25 @@ export interface IncidentScript {
   readonly line: number;
 }
 
-interface CommonScripts {
+/** One way to break the system. */
+export interface Fault {
+  /** Absent if the file has no variations. */
+  readonly variation?: string | undefined;
   /** The script that breaks the system. */
   readonly fault: string;
   readonly faultLine: number;
-  /** Each block as it's written, from the word "fault" on its opening line to the end of its script. */
-  readonly blockTexts: readonly string[];
   /** The tables, columns, settings, services, and other objects that a correct fix may change. */
   readonly mayChange: readonly string[];
   /** Whether the author declared that no fix can restore the acknowledged data that the fault removes. */
   readonly isLossPermanent: boolean;
+}
+
+interface CommonScripts {
+  /** Each block as it's written, from the word "fault" on its opening line to the end of its script. */
+  readonly blockTexts: readonly string[];
+  /** The page or section that teaches the idea, as `fieldbook docs` takes it. */
+  readonly lesson?: string | undefined;
+  readonly difficulty?: Difficulty | undefined;
   /** The service's name, as it would start a sentence. */
   readonly name?: string | undefined;
   /** Adds to the healthy system, before the baseline is recorded. */
@@ -98,6 +112,43 @@ function findOnly(blocks: readonly Block[], kind: ScriptKind, path: string): Blo
   throw new ContentError({ path, line: second.line }, `This is a second ${kind} block.`, hint);
 }
 
+/** Returns the fault blocks: either one, or one for each variation. The first has the options for the whole file. */
+function findFaultBlocks(blocks: readonly Block[], path: string): readonly [Block, ...Block[]] {
+  const [first, ...others] = blocks.filter(({ kind }) => kind === "fault");
+  const empty = [first, ...others].find((block) => block?.code.trim() === "");
+  if (first === undefined || empty !== undefined) {
+    const hint =
+      'Put the commands that break the system in a code block marked "sh fault", with a blank line above it.';
+    throw new ContentError({ path, line: empty?.line ?? 1 }, "There's no fault to run.", hint);
+  }
+  for (const { line, options } of others) {
+    if (!options.has("variation") || !first.options.has("variation")) {
+      const hint = `Move its commands into the one on line ${first.line}. If they're different causes of the same alert, add variation=NAME to each.`;
+      throw new ContentError({ path, line }, "This is a second fault block.", hint);
+    }
+    const option = [...options.keys()].find((name) => !variationOptionNames.includes(name));
+    if (option === undefined) continue;
+    const hint = `It applies to every variation, so only write it on line ${first.line}.`;
+    throw new ContentError({ path, line }, `${option}= goes on the first fault block.`, hint);
+  }
+  return [first, ...others];
+}
+
+function readFaults(blocks: readonly Block[], on: string | undefined, path: string): readonly Fault[] {
+  const lines = new Map<string | undefined, number>();
+  return blocks.map(({ code, line, options }) => {
+    const fence = { path, line, options };
+    const variation = readVariationName(fence);
+    if (lines.has(variation)) {
+      const problem = `The block on line ${lines.get(variation)} already has variation=${variation}.`;
+      throw new ContentError({ path, line }, problem, "Give each variation a different name.");
+    }
+    lines.set(variation, line);
+    const isLossPermanent = readDataLoss(fence, on);
+    return { variation, fault: code, faultLine: line, mayChange: readMayChange(fence), isLossPermanent };
+  });
+}
+
 function assertKnownOptions({ kind, line, options }: Block, path: string): void {
   const known = kind === "fault" ? [...commonOptionNames, ...ownOptionNames] : [];
   const unknown = [...options.keys()].find((name) => !known.includes(name));
@@ -139,7 +190,7 @@ function assertNothingOfOurs(blocks: readonly Block[], fault: Block, path: strin
 
 function readOwnBlocks(
   blocks: readonly Block[],
-  { line, options }: Block,
+  { line }: Block,
   path: string,
 ): Pick<OwnScripts, "setup" | "request" | "stored"> {
   const readRequired = (kind: ScriptKind, purpose: string): IncidentScript => {
@@ -151,10 +202,13 @@ function readOwnBlocks(
   const setup = readRequired("setup", "starts your programs as services");
   const request = readRequired("request", "sends one customer's request");
   const stored = readOptionalScript(blocks, "stored", path);
-  const option = ["within", "data-loss"].find((name) => options.has(name));
-  if (stored !== undefined || option === undefined) return { setup, request, stored };
-  const hint = 'It only applies to stored IDs. Add a block marked "sh fault stored", or remove it.';
-  throw new ContentError({ path, line }, `${option}= needs a stored block.`, hint);
+  for (const block of stored === undefined ? blocks : []) {
+    const option = ["within", "data-loss"].find((name) => block.options.has(name));
+    if (option === undefined) continue;
+    const hint = 'It only applies to stored IDs. Add a block marked "sh fault stored", or remove it.';
+    throw new ContentError({ path, line: block.line }, `${option}= needs a stored block.`, hint);
+  }
+  return { setup, request, stored };
 }
 
 function findArchivesBlock(nodes: readonly Code[], on: string | undefined, path: string): Code | undefined {
@@ -179,26 +233,24 @@ function findArchivesBlock(nodes: readonly Code[], on: string | undefined, path:
  *
  * @throws ContentError
  */
-export function readIncidentScripts(nodes: readonly Code[], page: Pick<ParsedPage, "path" | "body">): IncidentScripts {
+export function readIncidentScripts(
+  nodes: readonly Code[],
+  page: Pick<ParsedPage, "path" | "body">,
+): IncidentScripts & { readonly faults: readonly Fault[] } {
   const { path } = page;
   const blocks = nodes.filter((node) => !isArchivesBlock(node)).map((node) => readBlock(node, path));
   // This comes first, since a misspelled marker would otherwise be reported as a second fault.
   for (const block of blocks) assertKnownOptions(block, path);
-  const fault = findOnly(blocks, "fault", path);
-  if (fault === undefined || fault.code.trim() === "") {
-    const hint =
-      'Put the commands that break the system in a code block marked "sh fault", with a blank line above it.';
-    throw new ContentError({ path, line: fault?.line ?? 1 }, "There's no fault to run.", hint);
-  }
+  const faultBlocks = findFaultBlocks(blocks, path);
+  const [fault] = faultBlocks;
   const fence = { path, line: fault.line, options: fault.options };
   const on = readOn(fence);
   const common = {
-    fault: fault.code,
-    faultLine: fault.line,
+    faults: readFaults(faultBlocks, on, path),
     blockTexts: nodes.map(({ meta, value }) => `${meta}\n${value}`),
-    mayChange: readMayChange(fence),
-    isLossPermanent: readDataLoss(fence, on),
     name: readName(fence),
+    lesson: readLesson(fence),
+    difficulty: readDifficulty(fence),
     check: readOptionalScript(blocks, "check", path),
   };
   const archivesBlock = findArchivesBlock(nodes, on, path);

@@ -1,9 +1,9 @@
-/** Finds the alert, the hints, and what happened among a postmortem's headings. */
+/** Finds the alert, the briefing, the hints, and what happened among a postmortem's headings. */
 import { toSingleLine } from "@fieldbook/kernel/printable";
 import type { Heading, RootContent } from "mdast";
 import { toText } from "./runbook-steps.ts";
 
-export type SectionName = "alert" | "hints" | "whatHappened";
+export type SectionName = "alert" | "briefing" | "hints" | "whatHappened";
 
 /** How closely a heading matches, best first. Examples: "2. Alert:", "🚨 Alert (PagerDuty)", and "Detection". */
 const matches = ["exact", "decorated", "fallback"] as const;
@@ -18,6 +18,8 @@ const titles: ReadonlyMap<string, SectionName> = new Map([
   ["alerts", "alert"],
   ["the alert", "alert"],
   ["the alerts", "alert"],
+  ["briefing", "briefing"],
+  ["the briefing", "briefing"],
   ["hint", "hints"],
   ["hints", "hints"],
   ["what happened", "whatHappened"],

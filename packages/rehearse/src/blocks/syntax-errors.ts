@@ -1,4 +1,5 @@
 // Finds the syntax errors in blocks, without running them.
+import { listVariations } from "@fieldbook/content/incident-file";
 import type { IncidentFile, IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
 import { FileError } from "@fieldbook/kernel";
 import { toSingleLine } from "@fieldbook/kernel/printable";
@@ -52,17 +53,17 @@ function findUnwatchableCheck({ code, line }: IncidentScript, path: string): Fil
 /** Returns at most one error for each block, in the file's order. Without `canCheckSyntax`, it misses most of them. */
 export function findSyntaxErrors(file: IncidentFile): readonly FileError[] {
   const own = file.on === "ours" ? file : undefined;
-  const scripts: Record<ScriptKind, IncidentScript | undefined> = {
-    setup: file.setup,
-    request: own?.request,
-    stored: own?.stored,
-    fault: { code: file.fault, line: file.faultLine },
-    check: file.check,
-  };
-  return Object.entries(scripts)
+  const scripts: readonly (readonly [ScriptKind, IncidentScript | undefined])[] = [
+    ["setup", file.setup],
+    ["request", own?.request],
+    ["stored", own?.stored],
+    ...listVariations(file).map(({ fault, faultLine }) => ["fault", { code: fault, line: faultLine }] as const),
+    ["check", file.check],
+  ];
+  return scripts
     .flatMap(([kind, script]) => {
       if (script === undefined) return [];
-      const error = findBlockError(kind as ScriptKind, script, file.path);
+      const error = findBlockError(kind, script, file.path);
       return error ?? (kind === "check" ? findUnwatchableCheck(script, file.path) : undefined) ?? [];
     })
     .toSorted((a, b) => a.line - b.line);

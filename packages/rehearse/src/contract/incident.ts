@@ -46,6 +46,11 @@ export const whenPrinted =
   (printed: string): string | undefined =>
     evidence.every((text) => printed.includes(text)) ? value : undefined;
 
+export interface FaultOptions {
+  /** Set if another copy of a team's system takes the healthy system's own grade, so that this one doesn't have to. */
+  readonly skipsHealthyGrade?: boolean;
+}
+
 export interface Complication<System> {
   readonly name: string;
   /** An explanation that's shown after the grade. */
@@ -53,7 +58,7 @@ export interface Complication<System> {
   /** Set if the fix takes a person's judgment, so that a runbook may stop at a failed check, as long as it does no damage. */
   readonly mayStop?: true;
   /** Breaks the healthy system. */
-  cause(system: System): Promise<Choices>;
+  cause(system: System, options?: FaultOptions): Promise<Choices>;
   /** Replaces the incident's `hasFault`. */
   hasFault?(system: System, hasEverRecovered: boolean): Promise<boolean | undefined>;
 }
@@ -106,9 +111,11 @@ export interface Incident<System = unknown> extends BaseIncident<System>, Teachi
   readonly file?: undefined;
 }
 
-/** An incident that a team wrote. It has one complication, and no runbook of ours. */
+/** An incident from a Markdown file. It has a complication for each variation, and no runbook of ours. */
 export interface FileIncident<System = unknown> extends BaseIncident<System> {
   readonly file: IncidentFile;
+  /** If there's more than one, each runs as a separate incident, because its setup and its grade can differ. */
+  readonly variations?: readonly FileIncident<System>[];
   /** Set if two copies can start at once without making each other fail, so that the control can start with the run. */
   readonly isLightweight?: true;
   /**
@@ -127,3 +134,10 @@ export interface FileIncident<System = unknown> extends BaseIncident<System> {
 }
 
 export type AnyIncident = Incident | FileIncident;
+
+/** Returns the incident that runs for a seed. */
+export const selectIncident = (incident: FileIncident, seed: number): FileIncident =>
+  incident.variations?.[seed % incident.variations.length] ?? incident;
+
+/** Whether a game leaves the healthy system's own grade to its control. */
+export const startsQuickly = ({ file }: AnyIncident): boolean => file?.on === "ours" && file.startsQuickly;

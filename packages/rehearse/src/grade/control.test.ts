@@ -100,7 +100,7 @@ describe("a control", () => {
       spy.mockRestore();
       vi.useRealTimers();
     });
-    const control = new Control(createFileIncident(parseIncidentFile(markdown, "ours.md")), {});
+    const control = new Control(createFileIncident(parseIncidentFile(markdown, "ours.md")), 0, {});
     return (await control.check(createRun(start, fixed), 5)).verdict;
   }
 
@@ -123,7 +123,11 @@ describe("a control", () => {
     unfixed.grade = () => createRun(start, "", readClock() > start + 0.2 ? "passed" : "failed").grade();
     const spy = vi.spyOn(Rehearsal, "start").mockResolvedValue(unfixed);
     onTestFinished(() => spy.mockRestore());
-    const control = new Control(createFileIncident(parseIncidentFile(withFault("true", "on=checkout"), "ours.md")), {});
+    const control = new Control(
+      createFileIncident(parseIncidentFile(withFault("true", "on=checkout"), "ours.md")),
+      0,
+      {},
+    );
     expect((await control.check(createRun(start, ""), 0.3)).saw).toContain("ends by itself");
   });
 

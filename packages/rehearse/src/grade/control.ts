@@ -5,6 +5,7 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import { combineVerdicts, gradeCheck } from "./grade.ts";
 import type { GradedCheck } from "./grade.ts";
+import { selectIncident } from "../contract/incident.ts";
 import type { Check, FileIncident } from "../contract/incident.ts";
 import { Rehearsal } from "./rehearsal.ts";
 import type { RehearsalOptions } from "./rehearsal.ts";
@@ -96,8 +97,8 @@ export class Control {
    * Create it just before the run that it confirms, and call `stop` afterward. If the machine can start both at once,
    * they then age together and under the same load, so the control has little left to wait for.
    */
-  constructor(incident: FileIncident, options: RehearsalOptions) {
-    this.#incident = incident;
+  constructor(incident: FileIncident, seed: number, options: RehearsalOptions) {
+    this.#incident = selectIncident(incident, seed);
     this.#options = options;
     if (incident.isLightweight) void this.start();
   }
@@ -106,6 +107,17 @@ export class Control {
   start(): Promise<PromiseSettledResult<Rehearsal>> {
     this.#run ??= Promise.allSettled([Rehearsal.start(this.#incident, 0, this.#options)]).then(([run]) => run);
     return this.#run;
+  }
+
+  /**
+   * Waits until the run has reached its alert.
+   *
+   * @throws UserError if it couldn't, as when a healthy system fails its own grade
+   */
+  async requireStart(): Promise<Rehearsal> {
+    const run = await this.start();
+    if (run.status === "rejected") throw run.reason;
+    return run.value;
   }
 
   /**
@@ -132,9 +144,7 @@ export class Control {
     const { recoveryTimeoutSeconds, waitsForBacklog } = this.#incident;
     // Such an incident's checks need the CPU, and detect a slow machine themselves.
     if (recoveryTimeoutSeconds === undefined) await fixed.stop();
-    const run = await this.start();
-    if (run.status === "rejected") throw run.reason;
-    const unfixed = run.value;
+    const unfixed = await this.requireStart();
     const readAge = (): number => unfixed.recorder.sincePage(readClock());
     const fixedAt = findMatchingTime(fixed.recorder.pagedAt + seconds, fixed.faultSpan, unfixed.faultSpan);
     await sleep(Math.max(0, fixedAt - readClock()) * 1000);

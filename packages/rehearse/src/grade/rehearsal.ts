@@ -7,7 +7,16 @@ import { listOwnAdditions, listOwnPackages } from "../incidents/file/own-additio
 import { listOwnArchives } from "../incidents/file/own-archives.ts";
 import { gradeCheck } from "./grade.ts";
 import type { GradedCheck } from "./grade.ts";
-import type { Check, Choices, Complication, AnyIncident, Incident, IncidentEvent } from "../contract/incident.ts";
+import { selectIncident } from "../contract/incident.ts";
+import type {
+  AnyIncident,
+  Check,
+  Choices,
+  Complication,
+  FaultOptions,
+  Incident,
+  IncidentEvent,
+} from "../contract/incident.ts";
 import { healNetwork } from "./healing.ts";
 import { assertRequirements } from "./requirements.ts";
 import { StepRunner } from "../blocks/run-block.ts";
@@ -102,17 +111,18 @@ export class Rehearsal {
    * @throws UserError
    */
   static async start(
-    incident: AnyIncident,
+    source: AnyIncident,
     seed: number,
-    { hasTraffic = true }: RehearsalOptions = {},
+    { hasTraffic = true, skipsHealthyGrade = false }: RehearsalOptions & FaultOptions = {},
   ): Promise<Rehearsal> {
+    const incident = source.file === undefined ? source : selectIncident(source, seed);
     assertRequirements(incident);
     const sandbox = await Sandbox.start(incident, listOwnAdditions(incident.file));
     try {
       await sandbox.must(writeFile(settingsFile, `${incident.settings}\n`));
       const system = await withQuickPostgresStarts(sandbox, () => incident.start(sandbox));
       if (hasTraffic) await incident.addTraffic?.(system);
-      const choices = await getComplication(incident, seed).cause(system);
+      const choices = await getComplication(incident, seed).cause(system, { skipsHealthyGrade });
       await findClient(incident, sandbox, system).finishSetup();
       return new Rehearsal(incident, seed, sandbox, { system, choices, units: await readUnitStates(sandbox) });
     } catch (error) {

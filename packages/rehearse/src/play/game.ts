@@ -5,6 +5,7 @@ import type { Writable } from "node:stream";
 import type { Diagnosis } from "../grade/diagnosis.ts";
 import { combineVerdicts, gradeCheck } from "../grade/grade.ts";
 import type { GradedCheck } from "../grade/grade.ts";
+import { startsQuickly } from "../contract/incident.ts";
 import type { AnyIncident, IncidentEvent } from "../contract/incident.ts";
 import { getComplication, Rehearsal, settingsFile } from "../grade/rehearsal.ts";
 import type { RehearsalOptions } from "../grade/rehearsal.ts";
@@ -86,11 +87,14 @@ export class Game {
    * @throws UserError
    */
   static async start(incident: AnyIncident, seed: number, { getWidth, ...options }: GameOptions): Promise<Game> {
-    const control = incident.file === undefined ? undefined : new Control(incident, options);
-    const rehearsal = await Rehearsal.start(incident, seed, options).catch(async (error: unknown) => {
-      await control?.stop();
-      throw error;
-    });
+    const control = incident.file === undefined ? undefined : new Control(incident, seed, options);
+    const skipsHealthyGrade = startsQuickly(incident);
+    const rehearsal = await Rehearsal.start(incident, seed, { ...options, skipsHealthyGrade }).catch(
+      async (error: unknown) => {
+        await control?.stop();
+        throw error;
+      },
+    );
     const game = new Game(incident, rehearsal, control, { seed, hasTraffic: options.hasTraffic === true });
     try {
       await installPlayerCommands(rehearsal.sandbox, {
@@ -106,7 +110,8 @@ export class Game {
       await rehearsal.client.waitForCurrentResult();
       game.#fingerprint = await game.#readFingerprint();
       rehearsal.restartTimeline();
-      game.#controlTimer = setTimeout(() => void game.#control?.start(), controlDelayMs).unref();
+      const delayMs = skipsHealthyGrade ? 0 : controlDelayMs;
+      game.#controlTimer = setTimeout(() => void game.#control?.start(), delayMs).unref();
       return game;
     } catch (error) {
       await game.stop();
@@ -155,6 +160,8 @@ export class Game {
   async grade(onStage?: (stage: string) => void): Promise<GameResult> {
     // Starting servers takes CPU time that the grade needs.
     clearTimeout(this.#controlTimer);
+    // Until the control's healthy system has passed its own grade, a failure may be the file's and not the player's.
+    if (startsQuickly(this.#incident)) await this.#control?.requireStart();
     const hasChangedHosts = (await this.#readFingerprint()) !== this.#fingerprint;
     const checks = await this.#rehearsal.grade(onStage);
     const { changes, unchecked, unitWarnings, diagnosis, events } = this.#rehearsal;

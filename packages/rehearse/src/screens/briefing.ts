@@ -9,7 +9,7 @@ export function formatHosts({ roles, notes }: AnyIncident, width: number): strin
     const words = [...role.split(" "), ...(host === "app" ? ["  <- you are here"] : [])];
     return fillLines(words, " ", width, `  ${host.padEnd(nameWidth)}  `);
   });
-  return [...rows, wrap(notes, width, "  ")].join("\n");
+  return [...rows, ...(notes === "" ? [] : [wrap(notes, width, "  ")])].join("\n");
 }
 
 /** It's the same for every complication, so that it gives none of them away. */
@@ -24,6 +24,7 @@ export function formatBriefing(incident: AnyIncident, width = maxWidth): string 
     incident.file === undefined
       ? wrap(incident.alert, width, "PAGE  ")
       : formatRichText(incident.file.richText.alert, width, "PAGE  "),
+    ...(incident.file?.briefing === undefined ? [] : [formatRichText(incident.file.briefing, width)]),
     formatHosts(incident, width),
     wrap(`You're done when ${incident.goal}`, width),
     commands.map((row) => fillLines(row, "    ", width, "  ")).join("\n"),

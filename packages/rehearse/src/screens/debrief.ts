@@ -1,4 +1,5 @@
 // The content of a debrief, as text that both the terminal and the HTML page lay out.
+import { selectVariation } from "@fieldbook/content/incident-file";
 import type { TextBlock } from "@fieldbook/content/incident-file";
 import { formatElapsed } from "@fieldbook/content/runbook-steps";
 import type { Timeline } from "@fieldbook/content/runbook-steps";
@@ -63,8 +64,8 @@ export interface Debrief {
   /** The same text as `alert` and `whatHappened`, with its paragraphs, lists, and links, if it's from a file. */
   readonly richAlert?: readonly TextBlock[];
   readonly richWhatHappened?: readonly TextBlock[];
-  /** Absent if the cause is hidden, or the incident is from a file. The clue is left out if a failure already has it. */
-  readonly takeaway?: { readonly clue: string | undefined; readonly rule: string; readonly lessonCommand: string };
+  /** Absent if the cause is hidden. A file's only has its lesson. The clue is left out if a failure already has it. */
+  readonly takeaway?: { readonly clue?: string | undefined; readonly rule?: string; readonly lessonCommand: string };
   readonly replayCommand: string;
   /** Absent if the cause is hidden. */
   readonly runbookCommand?: string;
@@ -117,18 +118,24 @@ const findVerdict = ({ outcome, verdict, checks }: Attempt): Verdict =>
 function formatReplayCommand({ incident, seed, hasTraffic }: Attempt): string {
   // A path that starts with a dash would be read as a flag.
   const path = incident.file?.path.replace(/^-/u, "./-");
-  const target = path === undefined ? `${incident.name} --seed ${seed}` : quoteForShell(path);
+  const option = incident.complications.length > 1 ? ` --seed ${seed}` : "";
+  const target = (path === undefined ? incident.name : quoteForShell(path)) + option;
   return `${getUserShell().command} ${target}${hasTraffic === true ? " --traffic" : ""}`;
 }
 
+const formatLessonCommand = (section: string): string => `fieldbook docs '${section}'`;
+
 function findTakeaway({ incident, seed }: Attempt, failures: readonly Failure[]): Pick<Debrief, "takeaway"> {
-  if (incident.file !== undefined) return {};
+  if (incident.file !== undefined) {
+    const { lesson } = incident.file;
+    return lesson === undefined ? {} : { takeaway: { lessonCommand: formatLessonCommand(lesson) } };
+  }
   const { clue, takeaway = incident.takeaway } = getVariation(incident, seed);
   return {
     takeaway: {
       clue: failures.some((failure) => failure.clue === clue) ? undefined : clue,
       rule: takeaway.rule,
-      lessonCommand: `fieldbook docs '${takeaway.section}'`,
+      lessonCommand: formatLessonCommand(takeaway.section),
     },
   };
 }
@@ -140,9 +147,13 @@ function listEvents(attempt: Attempt): readonly IncidentEvent[] {
   return [...(isRevealed ? events : []), ...recovery].toSorted((a, b) => a.at - b.at);
 }
 
-function findRichText({ incident: { file }, isRevealed }: Attempt): Pick<Debrief, "richAlert" | "richWhatHappened"> {
+function findRichText({
+  incident: { file },
+  seed,
+  isRevealed,
+}: Attempt): Pick<Debrief, "richAlert" | "richWhatHappened"> {
   if (file === undefined) return {};
-  const { alert, whatHappened } = file.richText;
+  const { alert, whatHappened } = selectVariation(file, seed).richText;
   return { richAlert: alert, ...(isRevealed && whatHappened.length > 0 && { richWhatHappened: whatHappened }) };
 }
 

@@ -51,7 +51,7 @@ function formatTakeaway({ takeaway }: Debrief, width: number): string {
   const { clue, rule, lessonCommand } = takeaway;
   return [
     ...(clue === undefined ? [] : [wrap(clue, width, "The clue: ")]),
-    wrap(rule, width, "At work:  "),
+    ...(rule === undefined ? [] : [wrap(rule, width, "At work:  ")]),
     `Lesson:   ${lessonCommand}`,
   ].join("\n");
 }

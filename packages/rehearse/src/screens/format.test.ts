@@ -85,7 +85,7 @@ it("keeps the lists and links in a file's scenario", () => {
 
 it("doesn't mention seeds or complications for an incident from a file", () => {
   expect(formatRun(buildRun(), false, 80, "ours.md")).toMatch(/^✕ ours\.md: finished without fixing it\n/u);
-  expect(formatSummary([], [buildRun()], { isFromFile: true })).toMatch(
+  expect(formatSummary([], [buildRun()], { isOnlyRun: true })).toMatch(
     /^Failed: the runbook finished without fixing it\.$/u,
   );
 });
@@ -113,5 +113,5 @@ it("gives the runbook's advice when a stop fails the run", () => {
 it("says that data is missing if that's all that the runbook left unfixed", () => {
   const run = buildRun();
   const checks = run.checks.map((check) => ({ ...check, isUnrepaired: true as const }));
-  expect(formatSummary([], [{ ...run, checks }], { isFromFile: true })).toBe("Failed: the runbook left data missing.");
+  expect(formatSummary([], [{ ...run, checks }], { isOnlyRun: true })).toBe("Failed: the runbook left data missing.");
 });

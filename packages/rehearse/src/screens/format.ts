@@ -1,4 +1,5 @@
 // The report on a runbook's runs.
+import { selectVariation } from "@fieldbook/content/incident-file";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { pluralize, quoteForShell } from "@fieldbook/kernel/internal";
 import assert from "node:assert";
@@ -61,8 +62,8 @@ function formatScenario(reveal: string, file: IncidentFile | undefined, width: n
  * have that step under another title.
  *
  * @param isVerbose Whether to show every step's output and every check.
- * @param source The incident's file or its path, if it has one. The path names the run, since a file only has one
- *   complication.
+ * @param source The incident's file or its path, if it has one. The path names the run, unless the file has
+ *   variations.
  */
 export function formatRun(
   run: RunbookRun,
@@ -70,8 +71,8 @@ export function formatRun(
   width = maxWidth,
   source?: IncidentFile | string,
 ): string {
-  const file = typeof source === "string" ? undefined : source;
-  const path = typeof source === "string" ? source : source?.path;
+  const file = typeof source === "object" ? selectVariation(source, run.seed) : undefined;
+  const path = typeof source === "string" ? source : file?.variations === undefined ? file?.path : undefined;
   const { complication, seed, verdict, outcome, reveal, steps, stop, checks, changes } = run;
   const isPassed = verdict === "passed";
   const room = Math.min(width, maxWidth) - 4;
@@ -104,7 +105,7 @@ function describeSettings(incident: AnyIncident, checks: readonly GradedCheck[])
   if (incident.file?.on === "ours") {
     const text =
       'If a correct fix leaves a service off, add may-change=NAME after "sh fault". For a host that won\'t come back, use "net lose HOST" in the fault.';
-    return hasFailed("services") ? [{ text }] : [];
+    return hasFailed("services") && !incident.file.isStock ? [{ text }] : [];
   }
   const text = `These variables and functions are already defined: ${listNames(incident.settings).join(", ")}.`;
   if (incident.file !== undefined) {
@@ -161,13 +162,13 @@ export function formatOmissions({ skipped, notes }: Omit<ParsedRunbook, "steps">
 export function formatSummary(
   steps: readonly { title: string; line: number }[],
   runs: readonly RunbookRun[],
-  { subject = "runbook", isFromFile = false } = {},
+  { subject = "runbook", isOnlyRun = false } = {},
 ): string {
   const [firstRun] = runs;
   assert(firstRun !== undefined, "A summary needs at least one run.");
   const sorted = Object.keys(outcomes).flatMap((outcome) => runs.filter((run) => run.outcome === outcome));
   const counts = [...Map.groupBy(sorted, describeOutcome)].map(([text, { length }]) => `${text} in ${length}`);
-  const result = isFromFile
+  const result = isOnlyRun
     ? `the ${subject} ${describeOutcome(firstRun)}`
     : `of ${pluralize(runs.length, "complication")}, the ${subject} ${counts.join(", ")}`;
   return [

@@ -1,3 +1,4 @@
+import { selectVariation } from "@fieldbook/content/incident-file";
 import type { AnyIncident, FileIncident, Incident } from "../contract/incident.ts";
 import { getUserShell } from "../sandbox/machine.ts";
 import { getComplication, getVariation, settingsFile } from "../grade/rehearsal.ts";
@@ -30,8 +31,8 @@ interface Hint {
   readonly next: string;
 }
 
-function listFileHints(incident: FileIncident, width: number): readonly Hint[] {
-  const bodies = incident.file.hints.map((hint) => formatAdvice(hint, width));
+function listFileHints(incident: FileIncident, seed: number, width: number): readonly Hint[] {
+  const bodies = selectVariation(incident.file, seed).hints.map((hint) => formatAdvice(hint, width));
   return bodies.map((body, index) => ({ body, next: index === bodies.length - 1 ? "That's the last one." : "" }));
 }
 
@@ -55,7 +56,8 @@ function listStockHints(incident: Incident, seed: number, width: number): readon
 
 /** Returns the screens that `hint` prints, in order. */
 export function listHints(incident: AnyIncident, seed: number, width = maxWidth): readonly string[] {
-  const hints = incident.file === undefined ? listStockHints(incident, seed, width) : listFileHints(incident, width);
+  const hints =
+    incident.file === undefined ? listStockHints(incident, seed, width) : listFileHints(incident, seed, width);
   if (hints.length === 0) return [wrap("This incident has no hints. Type help for the briefing.", width)];
   return hints.map(
     ({ body, next }, index) => `${body}\n\n${wrap(`Hint ${index + 1} of ${hints.length}. ${next}`, width)}`,

@@ -1,5 +1,6 @@
 import type { GradedCheck } from "../grade/grade.ts";
-import type { Incident } from "../contract/incident.ts";
+import { startsQuickly } from "../contract/incident.ts";
+import type { AnyIncident } from "../contract/incident.ts";
 import { followRunbook } from "../grade/runbook/follow-runbook.ts";
 import { readHandbookRunbook } from "../grade/runbook/read-runbook.ts";
 import { Rehearsal } from "../grade/rehearsal.ts";
@@ -21,7 +22,7 @@ export interface Control {
 
 export const doesNothing = ({ followsRunbook, script }: Control): boolean => !followsRunbook && script === undefined;
 
-export function findSeed({ name, complications }: Incident, complication: string): number {
+export function findSeed({ name, complications }: AnyIncident, complication: string): number {
   const seed = complications.findIndex((item) => item.name === complication);
   if (seed < 0) throw new Error(`${name} has no complication named "${complication}".`);
   return seed;
@@ -29,14 +30,18 @@ export function findSeed({ name, complications }: Incident, complication: string
 
 /** Plays a control, and grades it as a person's attempt would be. */
 export async function runControl(
-  incident: Incident,
-  { followsRunbook, skippedSteps = [], script = "" }: Control,
+  incident: AnyIncident,
+  control: Control,
   seed: number,
 ): Promise<{ readonly checks: readonly GradedCheck[]; readonly output: string }> {
-  const keptSteps = readHandbookRunbook(incident).filter(({ id = "" }) => !skippedSteps.includes(id));
-  const rehearsal = await Rehearsal.start(incident, seed);
+  const { followsRunbook, skippedSteps = [], script = "" } = control;
+  const runbook = followsRunbook && incident.file === undefined ? readHandbookRunbook(incident) : [];
+  const keptSteps = runbook.filter(({ id = "" }) => !skippedSteps.includes(id));
+  // As in a game, only the copy that nobody fixes takes the healthy system's own grade.
+  const skipsHealthyGrade = startsQuickly(incident) && !doesNothing(control);
+  const rehearsal = await Rehearsal.start(incident, seed, { skipsHealthyGrade });
   try {
-    const { steps } = await followRunbook(rehearsal, followsRunbook ? keptSteps : []);
+    const { steps } = await followRunbook(rehearsal, keptSteps);
     const { output } = await rehearsal.type(script);
     return { checks: await rehearsal.grade(), output: [...steps.map((step) => step.output ?? ""), output].join("\n") };
   } finally {

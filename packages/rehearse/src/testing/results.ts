@@ -4,7 +4,7 @@ import type { RehearsalCard, RehearsalResult } from "@fieldbook/content/runbook-
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { GradedCheck } from "../grade/grade.ts";
-import type { Incident } from "../contract/incident.ts";
+import type { AnyIncident, Incident } from "../contract/incident.ts";
 import { incidentsByDifficulty } from "../incidents/stock/index.ts";
 import { readHandbookRunbook } from "../grade/runbook/read-runbook.ts";
 import type { RunbookRun } from "../grade/runbook/run-runbook.ts";
@@ -15,7 +15,7 @@ export const getResultFile = ({ name }: Incident): string => join(bookDir, "trie
 export const readResult = (incident: Incident): RehearsalResult =>
   JSON.parse(readFileSync(getResultFile(incident), "utf8")) as RehearsalResult;
 
-export const loadControls = async ({ name }: Incident): Promise<readonly Control[]> =>
+export const loadControls = async ({ name }: AnyIncident): Promise<readonly Control[]> =>
   ((await import(`./controls/${name}.ts`)) as { readonly controls: readonly Control[] }).controls;
 
 /** Returns the parts of a card that don't come from a run. */

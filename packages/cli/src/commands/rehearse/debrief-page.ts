@@ -61,7 +61,7 @@ function renderCommands({ timeline: { commands }, events }: Debrief): Markup | f
 const renderTakeaway = ({ takeaway }: Debrief): Markup | false =>
   takeaway !== undefined &&
   markup`${takeaway.clue !== undefined && markup`<p><b>The clue:</b> ${takeaway.clue}</p>`}
-<p><b>At work:</b> ${takeaway.rule}</p>
+${takeaway.rule !== undefined && markup`<p><b>At work:</b> ${takeaway.rule}</p>`}
 <p>To read the lesson:</p>${renderCode(takeaway.lessonCommand)}`;
 
 /** Renders a self-contained page that runs no script and loads nothing. */

@@ -1,6 +1,8 @@
 // Decides which incident a command line names.
+import { bookDir } from "@fieldbook/book/dir";
 import { findPageFile } from "@fieldbook/content/edition-incidents";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
+import { listStockIncidentFiles, loadStockIncident } from "@fieldbook/content/stock-incidents";
 import { suggestNames } from "@fieldbook/input";
 import { sourceDir } from "@fieldbook/installation";
 import { incidents } from "@fieldbook/rehearse";
@@ -20,6 +22,7 @@ function findFile(argument: string, environment: Environment): IncidentFile {
   const pageFile = findPageFile(argument, files);
   const page = pages.find(({ file }) => file === pageFile);
   if (page !== undefined) return readIncidentFile(locatePage(page));
+  if (listStockIncidentFiles(bookDir).includes(argument)) return loadStockIncident(bookDir, argument);
   const isInEdition = pages.length > 0 || warning !== undefined;
   const isPath = argument.includes(".") || (argument.includes("/") && !isInEdition) || existsSync(argument);
   // Reading it gives the right error.
@@ -27,12 +30,17 @@ function findFile(argument: string, environment: Environment): IncidentFile {
   // The examples' paths depend on how Fieldbook was installed.
   const example = join(sourceDir, "docs", "examples", "incidents", `${argument}.md`);
   if (existsSync(example)) return readIncidentFile(example, argument);
-  const names = [...files.map(toIncidentName), ...incidents.map(({ name }) => name)];
+  const names = [
+    ...files.map(toIncidentName),
+    ...incidents.map(({ name }) => name),
+    ...listStockIncidentFiles(bookDir),
+  ];
   throw new UserError(`Unknown incident "${argument}". ${warning ?? suggestNames(argument, names)}`);
 }
 
 /**
- * Looks for a stock incident, the user's file, the edition's page, and one of the manual's examples, in that order.
+ * Looks for a built-in incident, the user's file, the edition's page, a stock Markdown incident, and one of the manual's
+ * examples, in that order. So a team's copy of a Markdown incident takes its place.
  *
  * @throws UserError
  */

@@ -154,7 +154,7 @@ export async function runRunbook(
   seed: number,
   options: RunbookOptions = {},
 ): Promise<RunbookRun> {
-  const control = incident.file === undefined ? undefined : new Control(incident, options);
+  const control = incident.file === undefined ? undefined : new Control(incident, seed, options);
   try {
     return await gradeRunbook(incident, steps, seed, options, control);
   } finally {

@@ -45,7 +45,14 @@ const maxSetupRows = 100_000;
 const maxListedOrders = 110_000;
 
 export function listBlocks(file: IncidentFile, settings: string): Blocks {
-  const toBlock = (kind: ScriptKind, script: IncidentScript): Block => ({ ...script, kind, path: file.path, settings });
+  // It isn't exported, so that a program that a block leaves running can't show it to the player.
+  const variable = file.variation === undefined ? "" : `\nVARIATION=${file.variation}`;
+  const toBlock = (kind: ScriptKind, script: IncidentScript): Block => ({
+    ...script,
+    kind,
+    path: file.path,
+    settings: kind === "request" || kind === "stored" ? settings : settings + variable,
+  });
   return {
     setup: file.setup && toBlock("setup", file.setup),
     fault: toBlock("fault", { code: file.fault, line: file.faultLine }),

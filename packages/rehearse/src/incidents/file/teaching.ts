@@ -1,16 +1,21 @@
 // The briefing and the lessons for an incident from a file. They have to be true for any fault.
+import { listVariations } from "@fieldbook/content/incident-file";
 import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { afterHealing } from "../../contract/incident.ts";
-import type { Check, Complication } from "../../contract/incident.ts";
+import type { Check, Complication, FaultOptions } from "../../contract/incident.ts";
 import { teaching as checkout } from "../teaching/checkout.ts";
 import { rules, sharedLessons } from "../teaching/postgres.ts";
 import type { Briefing, Lesson } from "../../contract/teaching.ts";
 import { afterCheck } from "./author-check.ts";
 
 /** The names and the check could give away the cause, so the briefing only says that they exist. */
-export const describeExtras = ({ mayChange, check }: IncidentFile): string =>
-  (mayChange.length === 0 ? "" : " This incident does allow a change that its fix needs.") +
-  (check === undefined ? "" : " The incident's author also wrote a test of your fix, which may repeat the trigger.");
+export const describeExtras = (file: IncidentFile): string =>
+  (listVariations(file).every(({ mayChange }) => mayChange.length === 0)
+    ? ""
+    : " This incident does allow a change that its fix needs.") +
+  (file.check === undefined
+    ? ""
+    : " The incident's author also wrote a test of your fix, which may repeat the trigger.");
 
 export const rebootLesson: Lesson = {
   clue: "On each host, systemctl list-units showed which services start at boot. They read their config again then.",
@@ -100,18 +105,18 @@ export const describeCheckoutIncident = (file: IncidentFile): Briefing => ({
   },
 });
 
-/** Builds a file's only complication. */
+/** Builds the complication for a file's selected variation. */
 export const toComplication = <System>(
-  { whatHappened, faultLine }: IncidentFile,
-  breakSystem: (system: System) => Promise<void>,
+  { variation = "fault", whatHappened, faultLine }: IncidentFile,
+  breakSystem: (system: System, options: FaultOptions) => Promise<void>,
 ): Complication<System> => ({
-  name: "fault",
+  name: variation,
   reveal:
     whatHappened === ""
       ? `The file has no "What happened" section, so read its fault, on line ${faultLine}.`
       : whatHappened,
-  async cause(system) {
-    await breakSystem(system);
+  async cause(system, options = {}) {
+    await breakSystem(system, options);
     return {};
   },
 });

@@ -131,8 +131,8 @@ export function createOwnIncident(file: OwnIncidentFile): FileIncident<GradedSys
     getFaultSpan,
     getClient: ({ customers }) => customers,
     complications: [
-      toComplication(file, async (system: GradedSystem) => {
-        system.comparison = await breakSystem(system);
+      toComplication(file, async (system: GradedSystem, options) => {
+        system.comparison = await breakSystem(system, options);
       }),
     ],
     // We don't know what an unfamiliar system's errors mean, so the debrief mustn't say that the fault is still there.

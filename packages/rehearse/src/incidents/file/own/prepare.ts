@@ -7,6 +7,7 @@ import { listBlocks, mentionTimers } from "../blocks.ts";
 import { runFault } from "../run-fault.ts";
 import { createBlockError, requireBlock } from "../../../blocks/judge-script.ts";
 import type { Block } from "../../../blocks/run-block.ts";
+import type { FaultOptions } from "../../../contract/incident.ts";
 import type { Sandbox } from "../../../sandbox/sandbox.ts";
 import { formatList } from "../../../text/wrap.ts";
 import { truncate } from "../../../text/truncate.ts";
@@ -52,6 +53,8 @@ const setupPatienceSeconds = 20;
 
 const servicesHint =
   "Run each program as an enabled service, with Restart=always and RestartSec=3 if it needs another one, and keep its files out of /tmp and /run.";
+
+const exitedHint = "With start=quick, have the setup wait for any service that exits, as Type=oneshot does.";
 
 /** @throws FileError */
 export async function startSystem(sandbox: Sandbox, file: OwnIncidentFile): Promise<OwnSystem> {
@@ -126,21 +129,27 @@ async function assertStored(system: OwnSystem, beforeReboot: IdCounts): Promise<
 }
 
 /** Grades the healthy system, so that a player is never blamed for its flaws. Returns the services that have to run. */
-async function gradeHealthy(system: OwnSystem, setup: Block): Promise<readonly string[]> {
+async function gradeHealthy(system: OwnSystem, setup: Block, options: FaultOptions): Promise<readonly string[]> {
   const { file, sandbox, customers } = system;
   const firstRun = { inRow: healthyStreak, patienceSeconds: setupPatienceSeconds, isFirstRun: true } as const;
   const hint = `The system has to work within ${setupPatienceSeconds} seconds of the setup, so wait there for a slow program.`;
   await assertServed(system, await watchService(customers, firstRun), "before the fault", hint);
+  if (options.skipsHealthyGrade === true) return listRequired(await readServices(sandbox), file.mayChange);
   const [ids, services] = await Promise.all([requireIds(system), readServices(sandbox)]);
   const { result, servicesAtBoot } = await rebootAndWatch(system, requestsInRow);
   await assertServed(system, result, "after a reboot of the healthy system", servicesHint);
   const required = listRequired(services, file.mayChange);
   const problems = await watchServices(sandbox, { running: required, steady: [] }, servicesAtBoot);
-  // A service that does its job and exits, such as one that loads data, may have been caught running.
-  const problem = problems.find(({ kind }) => kind !== "exited");
+  // A service that does its job and exits, such as one that loads data, may have been caught running. A game that
+  // starts quickly can't find that out, and would require it.
+  const problem = problems.find(({ kind }) => kind !== "exited" || file.startsQuickly);
   if (problem !== undefined) {
     const text = `After a reboot of the healthy system, ${describeProblem(problem)}`;
-    throw createBlockError(setup, text, `${servicesHint}${await readCrashLogs(system)}`);
+    throw createBlockError(
+      setup,
+      text,
+      `${problem.kind === "exited" ? exitedHint : servicesHint}${await readCrashLogs(system)}`,
+    );
   }
   await drain(system);
   await assertStored(system, ids);
@@ -194,10 +203,10 @@ async function recordStored({ file, customers }: OwnSystem, beforeFault: IdCount
 }
 
 /** @throws FileError */
-export async function breakSystem(system: OwnSystem): Promise<Comparison> {
+export async function breakSystem(system: OwnSystem, options: FaultOptions): Promise<Comparison> {
   const { file, sandbox, customers } = system;
   const { setup, fault } = listBlocks(file, "");
-  const running = await gradeHealthy(system, setup!);
+  const running = await gradeHealthy(system, setup!, options);
   const [beforeFault, healthyOverrides, healthyServices] = await Promise.all([
     requireIds(system),
     readOverrides(sandbox),

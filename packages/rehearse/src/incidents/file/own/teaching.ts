@@ -11,6 +11,9 @@ import { requestLog } from "../../../systems/own/customers.ts";
 
 export const getServiceName = ({ name }: OwnIncidentFile): string => name ?? "The service";
 
+/** A team's player may be the file's author, but a stock incident's isn't. */
+const forAuthor = ({ isStock }: OwnIncidentFile, advice: string): string => (isStock ? "" : ` ${advice}`);
+
 function describeGoal(file: OwnIncidentFile): string {
   const finish = `finish within ${pluralize(file.within, "second")}`;
   return [
@@ -29,10 +32,10 @@ export const describeOwnIncident = (file: OwnIncidentFile): Briefing => ({
     app: "your shell, and the customers' requests",
     ...Object.fromEntries(file.hosts.map((host) => [host, `to list its services: ssh ${host} systemctl`])),
   },
-  notes:
-    file.filesDir === undefined
-      ? "The incident's author built this system."
-      : "The incident's author built this system. Its files are in /srv/files, which is read-only.",
+  notes: [
+    ...(file.briefing === undefined ? ["The incident's author built this system."] : []),
+    ...(file.filesDir === undefined ? [] : ["The system's files are in /srv/files, which is read-only."]),
+  ].join(" "),
   goal: describeGoal(file),
   firstCommand: "journalctl -u SERVICE (on its host)",
   requestNoun: "request",
@@ -46,11 +49,11 @@ export const describeOwnIncident = (file: OwnIncidentFile): Briefing => ({
     "after a reboot": rebootLesson,
     services: {
       clue: "The briefing said to leave every service running. On each host, systemctl list-units showed their states.",
-      fix: 'Start and enable whatever you paused, and fix whatever crashes. If a correct fix leaves a service off, add may-change=NAME after "sh fault".',
+      fix: `Start and enable whatever you paused, and fix whatever crashes.${forAuthor(file, 'If a correct fix leaves a service off, add may-change=NAME after "sh fault".')}`,
     },
     "nothing lost": {
       clue: `${requestLog} listed each acknowledged ID, and whether it had finished.`,
-      fix: "Move work aside instead of deleting it, keep it on disk, and check what has finished before you replay it. If the fault itself destroys work that no fix can bring back, have the request block wait for its result.",
+      fix: `Move work aside instead of deleting it, keep it on disk, and check what has finished before you replay it.${forAuthor(file, "If the fault itself destroys work that no fix can bring back, have the request block wait for its result.")}`,
     },
     [damagedByHealing]: {
       clue: "A host that nobody can reach isn't a host that has stopped. cloud status showed which ones were still running.",
