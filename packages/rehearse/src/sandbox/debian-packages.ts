@@ -128,6 +128,12 @@ function explainMissing(missing: readonly string[], root: string): UnsupportedMa
   );
 }
 
+/** Returns the names that aren't installed. On a machine without dpkg, that's all of them. */
+export function listUninstalled(names: readonly string[]): readonly string[] {
+  const installed = listInstalled("") ?? [];
+  return names.filter((name) => findPackage(installed, name) === undefined);
+}
+
 /**
  * Returns the named packages, and what they depend on apart from the base system.
  *

@@ -38,6 +38,15 @@ export function addEdition(
   const edition = program.command("edition");
   addEditionNew(edition, terminal);
   edition
+    .command("copy-incident")
+    .argument("<incident>", "a stock incident that's written in Markdown, such as split-brain")
+    .argument("[dir]", dirHelp)
+    .description("Copy a stock incident into pages/rehearsals, as a template for your own")
+    .action(async (name: string, dir: string | undefined) => {
+      const { copyIncident } = await import("./copy-incident.ts");
+      terminal.out(copyIncident(name, requireDir(dir, environment)));
+    });
+  edition
     .command("pin")
     .argument("[dir]", dirHelp)
     .argument("[id...]", "override IDs from `edition status`, after the directory (default: all)")

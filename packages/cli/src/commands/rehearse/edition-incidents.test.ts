@@ -106,3 +106,11 @@ it("keeps passes apart, and keeps the ones that were saved before", async () => 
   const { out } = await runFieldbookWith(ours.environment, "rehearse", "--link", "https://example.org/tracks/a/");
   expect(out.match(/(?<=[:&])[^:&]+(?=%3A)/gu)).toEqual(["pages%2Fcheckout", "locked", "redis-full"]);
 });
+
+it("lets an edition's page keep a name that a stock Markdown incident has too", async () => {
+  const { environment } = createEdition("clash", { "reconnect-storm.md": incident });
+  expect(findIncident("reconnect-storm", environment).summary).toBe("A locked table");
+  expect(findIncident("reconnect-storm", {}).file?.isStock).toBe(true);
+  const { out } = await runFieldbookWith(environment, "rehearse");
+  expect(out.match(/^reconnect-storm/gmu)).toHaveLength(1);
+});

@@ -9,11 +9,13 @@ import {
   incidentsByDifficulty,
   isInOurContainer,
   listMissingPackages,
+  listOwnPackages,
+  listUninstalled,
   packageNotes,
   UnsupportedMachineError,
   wrap,
 } from "@fieldbook/rehearse";
-import type { AnyIncident, Incident } from "@fieldbook/rehearse";
+import type { AnyIncident, FileIncident } from "@fieldbook/rehearse";
 import type { Environment, ExitCode } from "../../command-line.ts";
 import { getContainerCommand } from "./container/command.ts";
 import { readEditionIncidents } from "./edition-incidents.ts";
@@ -21,8 +23,9 @@ import type { EditionIncident } from "./edition-incidents.ts";
 import { getWidth, print } from "./print.ts";
 import type { Output } from "./print.ts";
 import type { Progress } from "./progress.ts";
+import { getDifficulty, listReachableMarkdown, sortWithBuiltIn } from "./stock-incidents.ts";
 
-const nameWidth = 15;
+const nameWidth = 17;
 
 /** Returns the argument that plays a listed incident. */
 const formatName = ({ name, file }: AnyIncident): string => quoteForShell(file?.page?.name ?? name);
@@ -31,8 +34,8 @@ const formatPassed = (incident: AnyIncident, progress: Progress): string =>
   `${progress.countPassed(incident)} of ${incident.complications.length} passed`;
 
 /** Picks the easiest of the incidents with the fewest passes, so that you meet them all before repeating one. */
-const findNext = (progress: Progress): Incident | undefined =>
-  incidentsByDifficulty
+const findNext = (progress: Progress, stock = sortWithBuiltIn(listReachableMarkdown())): AnyIncident | undefined =>
+  stock
     .filter((incident) => progress.countPassed(incident) < incident.complications.length)
     .toSorted((a, b) => progress.countPassed(a) - progress.countPassed(b))[0];
 
@@ -48,8 +51,10 @@ const formatNext = (next: AnyIncident | undefined, command: string): string =>
  */
 export function formatProgress(incident: AnyIncident, progress: Progress, options = ""): readonly string[] {
   const summary = `Progress: ${formatName(incident)}, ${formatPassed(incident, progress)}`;
-  if (incident.file !== undefined) return incident.file.page === undefined ? [] : [summary];
-  const hasMore = progress.countPassed(incident) < incident.complications.length;
+  const { file, complications } = incident;
+  if (file !== undefined && file.page === undefined) return [];
+  const hasMore = progress.countPassed(incident) < complications.length;
+  if (file !== undefined && !file.isStock && !(hasMore && complications.length > 1)) return [summary];
   return [
     summary,
     formatNext(hasMore ? incident : findNext(progress), getUserShell().command) + (hasMore ? options : ""),
@@ -94,7 +99,7 @@ function formatFooter(next: AnyIncident | undefined, containerCommand: string): 
   for (const incident of new Set([next ?? incidentsByDifficulty[0]!, ...incidentsByDifficulty])) {
     const obstacle = findObstacle(incident);
     if (obstacle === undefined) continue;
-    // An edition's incident may need its own packages, which only its obstacle names.
+    // A file's incident may need its own packages, which only its obstacle names.
     const missing =
       incident.file === undefined ? listMissingPackages(incidents.flatMap(({ programs }) => programs)) : [];
     const setup = formatSetup({ platform: process.platform, missing, obstacle });
@@ -122,6 +127,20 @@ function formatOwn(own: readonly EditionIncident[], progress: Progress, width: n
   return ["Your edition's incidents:", "", ...lines, "", "Fieldbook's incidents:", ""];
 }
 
+/** They have their own key in the JSON, because a program may run every entry of `incidents` with a bare `--runbook`. */
+function describeMarkdown(markdown: readonly FileIncident[], progress: Progress, usesContainer: boolean) {
+  const missing = usesContainer ? [] : listUninstalled(markdown.flatMap(({ file }) => listOwnPackages(file)));
+  return markdown.map((incident) => ({
+    name: incident.name,
+    summary: incident.summary,
+    lesson: incident.file.lesson,
+    complications: incident.complications.length,
+    missingPackages: listOwnPackages(incident.file).filter((name) => missing.includes(name)),
+    difficulty: getDifficulty(incident),
+    passed: progress.countPassed(incident),
+  }));
+}
+
 export function listIncidents(
   output: Output & { readonly progress: Progress },
   environment: Environment,
@@ -131,7 +150,9 @@ export function listIncidents(
   const { own, warning } = readEditionIncidents(environment);
   if (warning !== undefined) output.terminal.err(`Warning: ${warning}\n`);
   const playable = own.flatMap(({ incident }) => incident ?? []);
-  const next = playable.find((incident) => progress.countPassed(incident) === 0) ?? findNext(progress);
+  const markdown = listReachableMarkdown(own);
+  const stock = sortWithBuiltIn(markdown);
+  const next = playable.find((incident) => progress.countPassed(incident) === 0) ?? findNext(progress, stock);
   const ownRows = own.map(({ name, incident, problem }) => ({
     name,
     summary: incident && formatAlertTitle(incident.alert),
@@ -150,13 +171,14 @@ export function listIncidents(
   }));
   const lines = [
     ...formatOwn(own, progress, getWidth(output.terminal)),
-    ...incidentsByDifficulty.flatMap((incident) => [
+    ...stock.flatMap((incident) => [
       wrap(incident.summary, getWidth(output.terminal), incident.name.padEnd(nameWidth)),
-      `${" ".repeat(nameWidth)}${incident.difficulty}, ${formatPassed(incident, progress)}`,
+      `${" ".repeat(nameWidth)}${getDifficulty(incident)}, ${formatPassed(incident, progress)}`,
     ]),
     "",
     ...(usesContainer ? [formatNext(next, containerCommand)] : formatFooter(next, containerCommand)),
   ];
-  print(output, { editionIncidents: ownRows, incidents: rows }, lines.join("\n"));
+  const markdownIncidents = output.isJson ? describeMarkdown(markdown, progress, usesContainer) : [];
+  print(output, { editionIncidents: ownRows, incidents: rows, markdownIncidents }, lines.join("\n"));
   return 0;
 }

@@ -10,6 +10,7 @@ import { readEditionIncidents } from "./edition-incidents.ts";
 import { print } from "./print.ts";
 import type { Output } from "./print.ts";
 import type { Progress } from "./progress.ts";
+import { listReachableMarkdown } from "./stock-incidents.ts";
 
 /** @throws UserError if it isn't a web page's URL */
 export function parseTrackUrl(text: string): string {
@@ -60,7 +61,7 @@ export function printSavedPasses(
 ): ExitCode {
   const { own, warning } = readEditionIncidents(environment);
   if (warning !== undefined) output.terminal.err(`Warning: ${warning}\n`);
-  const playable = [...own.flatMap(({ incident }) => incident ?? []), ...incidents];
+  const playable = [...own.flatMap(({ incident }) => incident ?? []), ...incidents, ...listReachableMarkdown(own)];
   const passes = playable.flatMap((incident) => listPasses(incident, output.progress));
   if (passes.length === 0) {
     throw new UserError(

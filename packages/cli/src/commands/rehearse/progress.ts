@@ -51,7 +51,7 @@ function readProgressFile(file: string): ProgressFile | undefined {
   }
 }
 
-/** Returns an incident's key in the file. A Markdown file that isn't an edition's page has none. */
+/** Returns an incident's key in the file. A Markdown file only has one if it's stock, or an edition's page. */
 const findKey = ({ name, file }: AnyIncident): string | undefined => (file === undefined ? name : file.page?.key);
 
 function listPassed(passes: Passes | undefined, incident: AnyIncident): readonly unknown[] {

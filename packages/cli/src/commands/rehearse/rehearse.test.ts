@@ -80,3 +80,14 @@ it.each([
   expect([code, err]).toEqual([2, expect.stringContaining(message)]);
   expect(JSON.parse(out)).toMatchObject({ verdict: "unknown" });
 });
+
+it("lists a Markdown incident, and counts and links its passes by variation", async () => {
+  writeTempFile("fieldbook/rehearsals.json", '{ "reconnect-storm": ["long-queue"] }');
+  expect((await runFieldbook("rehearse")).out).toMatch(/^reconnect-storm +The network .*\n +medium, 1 of 2 passed$/mu);
+  const { markdownIncidents } = JSON.parse((await runFieldbook("rehearse", "--json")).out) as Record<string, unknown>;
+  expect(markdownIncidents).toContainEqual(
+    expect.objectContaining({ name: "reconnect-storm", complications: 2, passed: 1 }),
+  );
+  const { out } = await runFieldbook("rehearse", "--link", "https://example.org/tracks/a/");
+  expect(out).toContain("#passed:reconnect-storm%3Along-queue=undated");
+});

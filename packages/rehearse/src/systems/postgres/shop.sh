@@ -54,7 +54,7 @@ wal_retrieve_retry_interval = 500ms
 jit = off
 ${STANDBYS:+synchronous_standby_names = 'ANY 1 (db1, db2, db3)'}
 ${STANDBYS:+wal_sender_timeout = 5s}
-${STANDBYS:+wal_receiver_timeout = 5s}
+${STANDBYS:+wal_receiver_timeout = 3s}
 ${STANZA:+archive_mode = on}
 ${STANZA:+archive_command = 'pgbackrest --stanza=$STANZA archive-push %p'}
 END
