@@ -1,8 +1,8 @@
 // Times `fieldbook rehearse` until its shell is ready, for every complication, and records its peak memory.
-// Run it on an idle machine.
+// Run it on an idle machine. It leaves out any incident that needs a download.
 // Usage: node bench/src/rehearse.ts [INCIDENT...]
 import { waitFor } from "@fieldbook/processes";
-import { incidents } from "@fieldbook/rehearse";
+import { incidents, listMarkdownIncidents, listOwnArchives } from "@fieldbook/rehearse";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -12,7 +12,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { repoPath } from "../../tools/shared/paths.mjs";
 
 const targets = { seconds: 30, megabytes: 1000 };
-const checkoutMegabytes = 500;
+const checkoutTargets = { ...targets, megabytes: 500 };
+const markdownTargets = { seconds: 20, megabytes: 500 };
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-bench-"));
 
 /** Returns the memory that the kernel can't reclaim, on the whole machine. It includes in-memory files. */
@@ -43,12 +44,14 @@ async function measure(name: string, seed: number): Promise<typeof targets> {
 }
 
 const names = process.argv.slice(2);
-for (const { name, complications } of incidents.filter((item) => names.length === 0 || names.includes(item.name))) {
+const all = [...incidents, ...listMarkdownIncidents().filter(({ file }) => listOwnArchives(file).length === 0)];
+for (const { name, complications, file } of all.filter((item) => names.length === 0 || names.includes(item.name))) {
   const runs: (typeof targets)[] = [];
   for (const seed of complications.keys()) runs.push(await measure(name, seed));
   const seconds = Math.max(...runs.map((run) => run.seconds));
   const megabytes = Math.max(...runs.map((run) => run.megabytes));
-  const isMet = seconds <= targets.seconds && megabytes < (name === "checkout" ? checkoutMegabytes : targets.megabytes);
+  const limits = file === undefined ? (name === "checkout" ? checkoutTargets : targets) : markdownTargets;
+  const isMet = seconds <= limits.seconds && megabytes < limits.megabytes;
   if (!isMet) process.exitCode = 1;
   console.log(`${isMet ? "✓" : "✕"} ${name}: at most ${seconds.toFixed(1)} s and ${megabytes.toFixed(0)} MB`);
 }
