@@ -5,7 +5,7 @@ const editShop = (file: string, sed: string): string =>
   `for host in web1 web2; do ssh $host "sed -i '${sed}' /etc/shop/${file} && systemctl restart shop"; done`;
 
 const drain = `ssh lb "sed -i '/server web2/s/check/disabled check/' /etc/haproxy/haproxy.cfg && systemctl reload haproxy"`;
-const batch = editShop("shop.py", String.raw`s/db.sismember(.*/db.smismember(\"recalled\", items))/`);
+const batch = editShop("shop.py", String.raw`s/return any(.*/return any(db.smismember(\"recalled\", items))/`);
 const failOver = `redis-cli -h redis2 REPLICAOF NO ONE && redis-cli -h redis2 CONFIG REWRITE
   ${editShop("shop.env", "s/redis1/redis2/")}
   redis-cli -h redis1 REPLICAOF redis2 6379 && redis-cli -h redis1 CONFIG REWRITE`;

@@ -6,7 +6,12 @@ const bypassLoadBalancer = "cloud dns shop-db db1";
 
 export const controls: readonly Control[] = [
   { name: "doing nothing about an isolated primary", complication: "isolated-primary", fails: ["service"] },
-  { name: "powering off the primary, and promoting", complication: "isolated-primary", fails: [], script: fenceAndPromote },
+  {
+    name: "powering off the primary, and promoting",
+    complication: "isolated-primary",
+    fails: [],
+    script: fenceAndPromote,
+  },
   {
     name: "disabling PostgreSQL from the primary's console, and promoting",
     complication: "isolated-primary",
