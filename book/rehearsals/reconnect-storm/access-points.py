@@ -16,7 +16,6 @@ async def run_session(name, reader, writer):
     # MQTT 3.1.1's CONNECT, with a user name, a password, a clean session, and no keepalive.
     writer.write(build_packet(0x10, encode("MQTT") + b"\x04\xc2\x00\x00" + encode(name, name, f"token-{name}")))
     await asyncio.wait_for(reader.readexactly(4), timeout=1)
-    gateway_is_up.set()
     # A heartbeat at QoS 1 is acknowledged, so a device notices a dead connection within three seconds.
     while True:
         writer.write(build_packet(0x32, encode("online") + b"\x00\x01" + name.encode()))
@@ -29,6 +28,7 @@ async def stay_connected(name):
         writer = None
         try:
             reader, writer = await asyncio.wait_for(asyncio.open_connection("gateway", 1883), timeout=1)
+            gateway_is_up.set()
             await run_session(name, reader, writer)
         except (OSError, EOFError, asyncio.TimeoutError):
             pass  # Try again.
