@@ -37,7 +37,7 @@ const listFunctions = (file: string): readonly string[] =>
 
 it("defines each of 0.8.0's shell functions in the same step as 0.8.0 did", () => {
   const released = Object.entries(releasedFunctions).flatMap(([id, names]) => names.map((name) => `${id}: ${name}()`));
-  const files = globSync("{answers,rehearsals}/**/*.md", { cwd: bookDir });
+  const files = globSync("{answers,rehearsals/checkout}/*.md", { cwd: bookDir });
   const current = new Set(files.flatMap((file) => listFunctions(join(bookDir, file))));
   expect(released.filter((item) => !current.has(item))).toEqual([]);
 });

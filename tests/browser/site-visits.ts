@@ -7,7 +7,7 @@ import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { serveDir } from "./serve-site.ts";
 import type { ServedSite, ServerSettings } from "./serve-site.ts";
 
-export const chapterPaths = globSync("*/*.md", { cwd: bookDir, exclude: ["answers/*"] }).map(
+export const chapterPaths = globSync("*/*.md", { cwd: bookDir, exclude: ["answers/*", "rehearsals/*"] }).map(
   (file) => `/${file.replace(/\.md$/, "")}/`,
 );
 

@@ -17,6 +17,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { indexEntries, listSearchEntries } from "@fieldbook/content/browser";
+import { listStockIncidentFiles, loadStockIncident } from "@fieldbook/content/stock-incidents";
 import { runSystem } from "@fieldbook/engine";
 import { whyNoChromium } from "@fieldbook/publish/chromium";
 import { engineIdentity } from "@fieldbook/lab/node";
@@ -143,6 +144,13 @@ it("has every manual, and every file that its Markdown links to", () => {
   expect(links).toContain("bench/README.md");
   const files = [...links, ...pages.map((page) => `docs/${page}`), "docs/examples/shop.yaml"];
   expect(files.filter((file) => !existsSync(join(installed, file)))).toEqual([]);
+});
+
+it("has the stock Markdown incidents, with their files and executable bits", () => {
+  const loadAll = (bookDir: string) => listStockIncidentFiles(bookDir).map((name) => loadStockIncident(bookDir, name));
+  const installed = loadAll(join(dir, "node_modules", "fieldbook", "source", "book"));
+  expect(installed).not.toEqual([]);
+  expect(installed).toEqual(loadAll(repoPath("book")));
 });
 
 it("never has npx look for Fieldbook on npm, in its site, manuals, messages, or a new edition", () => {
@@ -366,6 +374,7 @@ describe("the documentation's examples", () => {
 it("has the same types and engine as the clone", () => {
   const program = `
 import { checkLinearizable, models } from "fieldbook/check";
+import { listStockIncidentFiles, loadStockIncident } from "@fieldbook/content/stock-incidents";
 import { runSystem } from "fieldbook/engine";
 import { findSystem } from "fieldbook/systems";
 

@@ -17,7 +17,7 @@ useTreeStore((key, parse) => {
 });
 
 const files = readdirSync(bookDir, { recursive: true, encoding: "utf8" });
-for (const file of files.filter((path) => /^[^/]+\/[^/]+\.md$/.test(path))) {
+for (const file of files.filter((path) => /^(?!rehearsals\/)[^/]+\/[^/]+\.md$/.test(path))) {
   try {
     const text = readFileSync(join(bookDir, file), "utf8");
     readMarkdown(file.startsWith("answers/") ? parseAnswerFile(text, file).section : splitFrontMatter(text, file).body);
