@@ -3,13 +3,17 @@ import { formatWarning } from "@fieldbook/content";
 import { formatNotices } from "@fieldbook/content/browser";
 import { isUserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
+import { buildMarkdownPages, getBookTitle, readManuals } from "@fieldbook/site/book-text";
 import { listPageWarnings, readSiteBook } from "@fieldbook/site/static";
 import type { CheckReport } from "./check-edition.ts";
 import { checkIncidents } from "./check-incidents.ts";
 
 async function check(dir: string): Promise<CheckReport> {
   const book = await readSiteBook(dir);
-  const incidents = checkIncidents(dir);
+  const incidents = checkIncidents(dir, () => ({
+    title: getBookTitle(book),
+    pages: buildMarkdownPages(book, readManuals()),
+  }));
   const warnings = [...listPageWarnings(book), ...incidents.warnings];
   const own = book.parts.flatMap((part) => part.chapters).filter(({ isEditionPage }) => isEditionPage);
   const text = [

@@ -10,11 +10,13 @@ const block = (marks: string, code = "true"): string => `~~~sh fault ${marks}\n$
 const incident = (...blocks: string[]): string => `## Alert\n\nDown.\n\n${blocks.join("")}`;
 let count = 0;
 
-function check(markdown: string) {
+const docs = { title: "Ours", pages: new Map([["physics/time", "# Time\n\n## Clocks\n\nThey drift.\n"]]) };
+
+function check(markdown: string, renderDocs = () => docs) {
   const edition = `ours-${count++}`;
   writeTempFile(`${edition}/edition.yaml`, "title: Ours\nowner: Us\nbase: fieldbook\n");
   const path = writeTempFile(`${edition}/pages/a.md`, markdown);
-  return { path, ...checkIncidents(join(dir, edition)) };
+  return { path, ...checkIncidents(join(dir, edition), renderDocs) };
 }
 
 it.each([
@@ -62,6 +64,21 @@ it("points out a check that's commented out", async () => {
   expect((await runFieldbook("rehearse", path, "--runbook", "missing.md")).err).toMatch(
     /a\.md:10: .*is commented out/u,
   );
+});
+
+it.each([
+  ["physics/time", 0],
+  ["physics/time#clocks", 0],
+  ["physics/time#watches", 1],
+  ["physics/space", 1],
+  ["clocks", 1],
+])("checks lesson=%s", (lesson, problems) => {
+  const warning = { line: 5, problem: `lesson= names "${lesson}", but there's no such page or section.` };
+  expect(check(incident(block(`lesson=${lesson}`))).warnings).toMatchObject(problems === 0 ? [] : [warning]);
+});
+
+it("doesn't render the pages unless an incident names a lesson", () => {
+  expect(check(incident(block("")), () => expect.unreachable()).warnings).toEqual([]);
 });
 
 it("never runs a block", () => {
