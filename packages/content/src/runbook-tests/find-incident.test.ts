@@ -42,7 +42,9 @@ it("reports a missing incident at each runbook that names it", () => {
 it("only holds an incident's files while it runs", () => {
   const found = findOutage();
   expect(JSON.stringify(found).length).toBeLessThan(program.length / 10);
-  expect(loadTestIncident(new EditionDir(paths.dir), found)).toMatchObject({ files: [{ base64: btoa(program) }] });
+  expect(loadTestIncident(new EditionDir(paths.dir), paths.book, found)).toMatchObject({
+    files: [{ base64: btoa(program) }],
+  });
 });
 
 it.each([
@@ -53,5 +55,39 @@ it.each([
 ])("doesn't run an incident after one of its files was %s", (_, change) => {
   const found = findOutage();
   change(join(paths.dir, "pages/queue/worker.py"));
-  expect(() => loadTestIncident(new EditionDir(paths.dir), found)).toThrow("This incident changed");
+  expect(() => loadTestIncident(new EditionDir(paths.dir), paths.book, found)).toThrow("This incident changed");
+});
+
+const withVariations = (...names: readonly string[]): string =>
+  `## Alert\n\nIt's down.\n${names.map((name) => `\n~~~sh fault variation=${name}\ntrue\n~~~\n`).join("")}`;
+
+const find = (name: string, dir = paths.dir) =>
+  new IncidentFinder(new EditionDir(dir), paths.book).find(name, { path: "a.md", line: 1 });
+
+it("finds a stock Markdown incident, and only reads its files to run it", () => {
+  write("rehearsals/stuck.md", incident, paths.book);
+  write("pages/stuck.md", "# A runbook with the same name\n");
+  const found = find("stuck");
+  write("rehearsals/queue/worker.py", program, paths.book);
+  expect(loadTestIncident(new EditionDir(paths.dir), paths.book, found)).toMatchObject({
+    isStock: true,
+    files: [{ base64: btoa(program) }],
+  });
+});
+
+it("prefers the edition's incident to a stock Markdown one, and counts the variations of each", () => {
+  write("rehearsals/stuck.md", withVariations("a", "b"), paths.book);
+  const stock = find("stuck");
+  write("pages/stuck.md", withVariations("a", "b", "c"));
+  expect([stock.variations, stock.file]).toEqual([2, undefined]);
+  expect(find("stuck")).toMatchObject({ variations: 3, file: "pages/stuck.md" });
+  write("pages/stuck.md", withVariations("a", "b"));
+  expect(find("stuck").fingerprint).not.toBe(stock.fingerprint);
+});
+
+it("doesn't run a stock incident in place of a base edition's", () => {
+  write("rehearsals/outage.md", withVariations("a"), paths.book);
+  const team = join(paths.tmp, "team");
+  write("edition.yaml", "title: Team\nowner: Acme\nbase: ours\n", team);
+  expect(() => find("outage", team)).toThrow("which is a base edition's incident");
 });

@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
-import { hasIncidentScript, loadIncidentFile } from "../extract/incident-file.ts";
+import { listIncidentPages } from "../editions/edition-incidents.ts";
+import { hasIncidentScript, listVariations, loadIncidentFile } from "../extract/incident-file.ts";
 import type { IncidentFile } from "../extract/incident-file.ts";
 import { listStockRehearsals, readStoredResult } from "../extract/rehearsals.ts";
+import { listStockIncidentFiles, loadStockIncident, readStockIncidentCard } from "../extract/stock-incidents.ts";
 import { findPageFile } from "../pages/page-ids.ts";
 import { isUnpublished } from "../pages/unpublished.ts";
 import { fingerprintIncident } from "./test-digest.ts";
@@ -17,6 +19,8 @@ export interface TestIncident {
   /** A stock incident's name, or a page's path in `pages/` without its extension. */
   readonly name: string;
   readonly variations: number;
+  /** False for a stock incident that's written in code. */
+  readonly isMarkdown: boolean;
   /** Changes whenever the incident may run differently. */
   readonly fingerprint: string;
   /** Its path in the edition. Absent for a stock incident. */
@@ -52,14 +56,12 @@ export class IncidentFinder {
 
   /** Whether a name is a stock incident's, or that of a page with a `fault` block. */
   has(name: string): boolean {
-    if (listStockRehearsals(this.#bookDir).includes(name)) return true;
-    const file = findPageFile(name, this.#listPages());
-    return file !== undefined && hasIncidentScript(this.dir.scan(file));
+    return this.#listStockNames().includes(name) || this.#hasIncidentPage(name);
   }
 
   /**
-   * Like `fieldbook rehearse`, this prefers a stock incident. It only looks in the runbook's own edition, so that a
-   * test never runs a file from somewhere else.
+   * Like `fieldbook rehearse`, this prefers a built-in incident to the edition's, and the edition's to a stock Markdown
+   * one. It only takes a page from the runbook's own edition, so that a test never runs a file from somewhere else.
    *
    * @throws ContentError at `location`, if there's no such incident, or if it can't be played
    */
@@ -78,26 +80,54 @@ export class IncidentFinder {
     return (this.#pages ??= this.dir.listPages().pages);
   }
 
+  #listStockNames(): readonly string[] {
+    return [...listStockRehearsals(this.#bookDir), ...listStockIncidentFiles(this.#bookDir)];
+  }
+
+  #hasIncidentPage(name: string): boolean {
+    const file = findPageFile(name, this.#listPages());
+    return file !== undefined && hasIncidentScript(this.dir.scan(file));
+  }
+
+  #readStockFile(name: string): TestIncident | Problem {
+    // `fieldbook rehearse` would play the base's page, so a pass against ours would be taken for one against that.
+    const inherited = listIncidentPages(this.dir.path).filter(({ isPublished }) => isPublished);
+    if (
+      findPageFile(
+        name,
+        inherited.map(({ file }) => file),
+      ) !== undefined
+    ) {
+      const problem = `testedBy names "${name}", which is a base edition's incident.`;
+      return { problem, hint: "A test only runs its own edition's pages, so copy that page into this edition." };
+    }
+    const { variations } = readStockIncidentCard(this.#bookDir, name);
+    return { name, variations, isMarkdown: true, fingerprint: fingerprintIncident(name) };
+  }
+
   #read(name: string): TestIncident | Problem {
     const { dir } = this;
-    const stockNames = listStockRehearsals(this.#bookDir);
-    if (stockNames.includes(name)) {
+    if (listStockRehearsals(this.#bookDir).includes(name)) {
       const { variations } = readStoredResult(this.#bookDir, name)!.card;
-      return { name, variations, fingerprint: fingerprintIncident(name) };
+      return { name, variations, isMarkdown: false, fingerprint: fingerprintIncident(name) };
     }
+    // A page without a fault, such as the runbook itself, can have the same name.
+    if (listStockIncidentFiles(this.#bookDir).includes(name) && !this.#hasIncidentPage(name))
+      return this.#readStockFile(name);
     const file = findPageFile(name, this.#listPages());
     if (file === undefined) {
       // A team server can post this warning in a thread, so it mustn't name a draft.
       this.#publishedNames ??= this.#listPages()
         .filter((page) => hasIncidentScript(dir.scan(page)) && !isUnpublished(dir, page))
         .map(toName);
-      const suggestion = suggestNames(name, [...stockNames, ...this.#publishedNames]);
+      const suggestion = suggestNames(name, [...this.#listStockNames(), ...this.#publishedNames]);
       const hint = `Use a stock incident's name, or a page's path in pages/. ${suggestion}`;
       return { problem: `testedBy names "${toPrintable(name)}", but there's no such incident.`, hint };
     }
     try {
-      const fingerprint = fingerprintIncident(loadPage(dir, file));
-      return { name: toName(file), variations: 1, fingerprint, file, pagePath: dir.resolvePath(file) };
+      const loaded = loadPage(dir, file);
+      const [variations, fingerprint] = [listVariations(loaded).length, fingerprintIncident(loaded)];
+      return { name: toName(file), variations, isMarkdown: true, fingerprint, file, pagePath: dir.resolvePath(file) };
     } catch (error) {
       if (!(error instanceof ContentError)) throw error;
       const problem = `testedBy names ${file}, which can't be played (line ${error.line}). ${error.problem}`;
@@ -107,12 +137,16 @@ export class IncidentFinder {
 }
 
 /**
- * Returns the incident to run a test against: a stock incident's name, or a page with its files.
+ * Returns the incident to run a test against: a built-in incident's name, or a Markdown incident with its files.
  *
  * @throws ContentError if it has changed since it was found, because a pass would be recorded for the earlier version
  */
-export function loadTestIncident(dir: EditionDir, { name, file, fingerprint }: TestIncident): IncidentFile | string {
-  if (file === undefined) return name;
+export function loadTestIncident(
+  dir: EditionDir,
+  bookDir: string,
+  { name, isMarkdown, file, fingerprint }: TestIncident,
+): IncidentFile | string {
+  if (file === undefined) return isMarkdown ? loadStockIncident(bookDir, name) : name;
   const loaded = loadPage(dir, file);
   if (fingerprintIncident(loaded) === fingerprint) return loaded;
   const location = { path: dir.resolvePath(file), line: loaded.faultLine };

@@ -47,9 +47,9 @@ export type RunbookTest = InvalidTest | ValidTest;
 /** Whether a block is a step that a test skips, because it's marked `manual` or is a query for another tool. */
 export const isSkippedStep = (block: RunbookStep): boolean => block.mark === "manual" || isQueryBlock(block);
 
-function listSteps(blocks: readonly RunbookStep[], { file }: TestIncident): readonly TestStep[] {
+function listSteps(blocks: readonly RunbookStep[], { isMarkdown }: TestIncident): readonly TestStep[] {
   // A postmortem can hold both the fault and its fix.
-  const ownBlocks = blocks.filter(({ isFault }) => isFault !== true || file === undefined);
+  const ownBlocks = blocks.filter(({ isFault }) => isFault !== true || !isMarkdown);
   return ownBlocks
     .filter((block) => block.kind === "step" || block.kind === "other" || isSkippedStep(block))
     .map((block) => ({ line: block.line, isManual: isSkippedStep(block) }));

@@ -1,4 +1,5 @@
 /** Runs one of an edition's runbooks as `fieldbook rehearse --runbook` would, natively or in a container. */
+import { bookDir } from "@fieldbook/book/dir";
 import { ContentError } from "@fieldbook/content";
 import { loadTestIncident } from "@fieldbook/content/runbook-tests";
 import type { EditionDir, ValidTest } from "@fieldbook/content/runbook-tests";
@@ -56,7 +57,7 @@ export async function runRunbook(
 ): Promise<RunResult> {
   let source: Task["incident"];
   try {
-    source = loadTestIncident(dir, incident);
+    source = loadTestIncident(dir, bookDir, incident);
   } catch (error) {
     if (!(error instanceof ContentError)) throw error;
     return { error: error.message };

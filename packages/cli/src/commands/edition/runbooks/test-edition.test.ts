@@ -1,6 +1,8 @@
+import { bookDir } from "@fieldbook/book/dir";
+import { loadStockIncident } from "@fieldbook/content/stock-incidents";
 import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { runFieldbookWith, useTempDir } from "../../../fieldbook.fixture.ts";
 import { createStandIns } from "../../rehearse/container/stand-in-engine.fixture.ts";
 import type { Behavior } from "../../rehearse/container/stand-in-engine.fixture.ts";
@@ -55,6 +57,46 @@ it("runs every variation, and prints the line without changing the page", async 
   expect(out).toContain("Passed. 2 of 3 steps run. Restored service in 1 of 2 variations.");
   expect(out).toMatch(/^ +passed: \{ on: [\d-]+, skipped: \[3\], restored: 1, with: Redis 7\.0, of: /mu);
   expect(read()).toBe(runbook);
+});
+
+it("runs every variation of the edition's incident, and keeps its pass until one of them changes", async () => {
+  const incident = "## Alert\n\nDown.\n\n~~~sh fault variation=a\nlock\n~~~\n\n~~~sh fault variation=b\nfill\n~~~\n";
+  const { dir, write } = createEdition({
+    "pages/split-brain.md": incident,
+    "pages/ops/memory.md": runbook.replace("redis-full", "split-brain"),
+  });
+  const result = toResult("passed", [restored, restored]);
+  const { out, readRequest } = await runTest(result, [dir, "--record"]);
+  expect(out).toContain("Restored service in 2 of 2 variations.");
+  expect(readRequest()).toMatchObject({ incident: { path: "pages/split-brain.md" }, seeds: [0, 1] });
+  expect((await runTest(result, [dir])).out).not.toContain("--record");
+  write("pages/split-brain.md", incident.replace("fill", "true"));
+  expect((await runTest(result, [dir])).out).toContain("To show this pass on the page");
+});
+
+const createEditionFor = (name: string) =>
+  createEdition({
+    "edition.yaml": "title: Ours\nowner: Us\nbase: fieldbook\n",
+    "pages/ops/memory.md": runbook.replace("redis-full", name),
+  });
+
+it("sends a stock Markdown incident to the container, with every variation", async () => {
+  const { code, readRequest } = await runTest(passed, [createEditionFor("split-brain").dir]);
+  const incident = loadStockIncident(bookDir, "split-brain");
+  expect(code).toBe(0);
+  expect(readRequest()).toMatchObject({
+    incident: JSON.parse(JSON.stringify(incident)) as object,
+    seeds: [...incident.variations!.keys()],
+  });
+});
+
+it.each([[[]], [["--container"]]])("asks for --fetch if a stock incident's archive isn't cached: %j", async (flags) => {
+  vi.stubEnv("XDG_CACHE_HOME", join(tempDir, "empty-cache"));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { environment, listCalls } = createStandIns({ podman: {} }, passed);
+  const { dir } = createEditionFor("kafka-replicas");
+  const { code, out } = await runFieldbookWith(environment, "edition", "test", dir, ...flags);
+  expect([code, out, listCalls()]).toEqual([2, expect.stringMatching(/edition test .* --fetch/u), []]);
 });
 
 it("records a pass on one line, and changes nothing else", async () => {
