@@ -2,22 +2,9 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
 import type { Nodes } from "mdast";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
+import type { TextBlock, TextSpan } from "./text-block.ts";
 
-export interface TextSpan {
-  readonly text: string;
-  readonly style?: "code" | "strong" | "emphasis" | "delete" | undefined;
-  /** Always an HTTP, HTTPS, or mailto URL. */
-  readonly url?: string | undefined;
-}
-
-export type TextBlock =
-  | { readonly kind: "paragraph" | "heading"; readonly spans: readonly TextSpan[] }
-  | { readonly kind: "code"; readonly text: string }
-  | { readonly kind: "quote"; readonly blocks: readonly TextBlock[] }
-  /** `start` is the first item's number, if the list is numbered. */
-  | { readonly kind: "list"; readonly start?: number | undefined; readonly items: readonly (readonly TextBlock[])[] }
-  /** The first row is the header. */
-  | { readonly kind: "table"; readonly rows: readonly (readonly (readonly TextSpan[])[])[] };
+export type { TextBlock, TextSpan };
 
 const linkProtocols = new Set(["http:", "https:", "mailto:"]);
 

@@ -8,7 +8,6 @@ import { removeCopiedEvidence } from "../editions/copied-evidence.ts";
 import { findDirectoryOwner } from "../editions/directory-owners.ts";
 import type { DirectoryOwners } from "../editions/directory-owners.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
-import { findPlayableAlert } from "../extract/incident-file.ts";
 import { expandAttachment } from "../parse/attachments.ts";
 import { BlockIds, slugify } from "../parse/block-ids.ts";
 import { hashContent, toCanonicalText } from "../parse/canonical-text.ts";
@@ -28,6 +27,7 @@ import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
 import { htmlElement, PageSource, rewriteNodes } from "./page-source.ts";
 import { toTitle } from "./page-title.ts";
+import { readPageIncident } from "./read-page-incident.ts";
 import { readPage } from "./read-page.ts";
 import { UnpublishedFiles } from "./unpublished.ts";
 import { describeUnclearMark } from "./withheld.ts";
@@ -91,7 +91,7 @@ export class PageReader {
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
-    const { tree, context, frontMatter, facts, original, incidentAlert, hasDiagrams } = this.#parse(
+    const { tree, context, frontMatter, facts, original, incident, hasDiagrams } = this.#parse(
       dir,
       file,
       toChapterId(file),
@@ -116,7 +116,7 @@ export class PageReader {
     return {
       id,
       path: source.path,
-      frontMatter: { ...frontMatter, title, summary, ...(incidentAlert !== undefined && { incidentAlert }) },
+      frontMatter: { ...frontMatter, title, summary, ...(incident !== undefined && { incident }) },
       nodes: tree.children.map((node) => ({ node })),
       isEditionPage: true,
     };
@@ -165,7 +165,7 @@ export class PageReader {
     if (unclearMark !== undefined)
       this.warnings.push(describeUnclearMark(unclearMark, source.path, "the page is withheld"));
     const { text } = page.parsed;
-    const incidentAlert = findPlayableAlert(page);
+    const incident = readPageIncident(page, file, original);
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
@@ -191,7 +191,7 @@ export class PageReader {
       rewriteNodes(tree, (node) => (node.type === "code" ? [...labelIfUntested(node, test), node] : [node]));
     }
     this.warnings.push(...(test?.problems ?? []));
-    return { tree, context, frontMatter, facts, original, incidentAlert, hasDiagrams };
+    return { tree, context, frontMatter, facts, original, incident, hasDiagrams };
   }
 
   #getIncidentFinder(dir: EditionDir): IncidentFinder {

@@ -1,6 +1,7 @@
 import { textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import { ContentError } from "../content-error.ts";
+import type { PageIncident } from "../pages/page-incident.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { addDays } from "../date.ts";
 import { dateSchema, keySchema, readYaml } from "../yaml-data.ts";
@@ -114,8 +115,8 @@ export interface FrontMatter {
   /** For search: the questions that an edition's page answers, and the error messages that it explains. */
   readonly questions?: readonly string[];
   readonly errors?: readonly string[];
-  /** The alert of an edition's page that `fieldbook rehearse` can play. It isn't written in the front matter. */
-  readonly incidentAlert?: string;
+  /** Set for an edition's page that `fieldbook rehearse` can play. It isn't written in the front matter. */
+  readonly incident?: PageIncident;
   /** Set when an edition is applied. It isn't written in the page. */
   readonly baseAnswers?: readonly BaseAnswer[];
   /** The IDs of the headings under which an edition hides or replaces something. It isn't written in the page either. */

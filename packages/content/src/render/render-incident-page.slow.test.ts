@@ -48,7 +48,19 @@ it("folds the archives under a caption, without their credentials", () => {
 it("reads a title and sections that have no-break spaces after the #", () => {
   const { book } = render(page("sh fault").replaceAll("# ", "#\u00A0"));
   expect(book.warnings).toEqual([]);
-  expect(book.pages[0]).toMatchObject({ title: "Outage", incidentAlert: "Down." });
+  expect(book.pages[0]).toMatchObject({ title: "Outage", incident: { alert: "Down.", variations: 1 } });
+});
+
+it.each(["##", "###"])("folds each variation's fault and hints, below %s", (marks) => {
+  const variation = (name: string): string =>
+    `${marks} Cause ${name}\n\n~~~sh fault variation=${name}\nbreak-${name}\n~~~\n\n${marks}# Hints\n\nFix ${name}.\n\n${marks}# What happened\n\nStory ${name}.\n\n`;
+  const shared = "# Outage\n\n## Alert\n\nDown.\n\n## Briefing\n\nTwo hosts.\n\n## Hints\n\nLook.\n\n## Causes\n\n";
+  const { book, visible, folded } = render(shared + variation("a") + variation("b"));
+  expect(book.warnings).toEqual([]);
+  expect(book.pages[0]!.incident).toMatchObject({ variations: 2, briefing: [{ spans: [{ text: "Two hosts." }] }] });
+  const secrets = ["Look.", "break-a", "Fix a.", "break-b", "Fix b."];
+  expect(folded).toEqual(secrets.map((text) => expect.stringContaining(text) as string));
+  expect(visible).toMatch(/Two hosts\..*Story a\..*Story b\./s);
 });
 
 const steps = "1. Run:\n\n   ~~~sh fault\n   break-it\n   ~~~\n";

@@ -61,10 +61,10 @@ const renderInvitation = (id: string): Element =>
 
 /** Links to a playable page's play view, and folds its scripts and hints. Any other page is rendered as it is. */
 export function renderIncidentPage(
-  { id, blocks, incidentAlert }: Pick<Chapter, "id" | "blocks" | "incidentAlert">,
+  { id, blocks, incident }: Pick<Chapter, "id" | "blocks" | "incident">,
   render: (blocks: readonly Block[]) => ElementContent[],
 ): ElementContent[] {
-  if (incidentAlert === undefined) return render(blocks);
+  if (incident === undefined) return render(blocks);
   const body = groupBlocks(blocks).flatMap(({ label, blocks: members }) =>
     label === undefined
       ? render(members)

@@ -9,7 +9,7 @@ export interface TrackRehearsal {
   readonly command: string;
   readonly variations: number;
   readonly isOwn: boolean;
-  /** The page with its alert. A stock incident has none if an edition hides its runbook. */
+  /** The page with its alert. A stock incident has none if an edition hides its runbook or its lesson. */
   readonly playUrl: string | undefined;
 }
 

@@ -6,8 +6,14 @@ import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { formatAlertTitle } from "@fieldbook/content/incident-file";
 import { getTrackUrl } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
+import { listStockIncidentFiles } from "@fieldbook/content/stock-incidents";
 import { toPageKey, toRehearsalKey } from "../../features/course/progress.ts";
-import { getRehearsalCommand, listAllRehearsalOffers } from "./rehearsals.ts";
+import {
+  getRehearsalCommand,
+  getStockIncidentCommand,
+  listAllRehearsalOffers,
+  listStockIncidentCards,
+} from "./rehearsals.ts";
 import type { Step, TrackRehearsal } from "./step.ts";
 
 export interface Track {
@@ -82,27 +88,48 @@ const createRehearsalStep = (
   rehearsal,
 });
 
-/** Returns a step for each incident, by the keys that tracks can use for it. As in the CLI, a stock name wins. */
+/**
+ * Returns a step for each incident, by the keys that tracks can use for it. As in the CLI, a built-in incident takes
+ * precedence over the edition's, and the edition's over a stock Markdown one.
+ */
 export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, Step> {
-  const stockNames = listStockRehearsals(bookDir);
+  const builtInNames = listStockRehearsals(bookDir);
+  const stockNames = [...builtInNames, ...listStockIncidentFiles(bookDir)];
   const namesById = groupNamesByPage(edition, "rehearsal");
   const steps = new Map<string, Step>();
-  for (const { id, incidentAlert } of edition.pages) {
+  for (const { id, incident } of edition.pages) {
     const record = edition.records?.get(id);
-    if (incidentAlert === undefined || record === undefined) continue;
-    const name = formatIncidentName(record.file, stockNames);
+    if (incident === undefined || record === undefined) continue;
+    const name = formatIncidentName(record.file, builtInNames);
     const playUrl = getPlayUrl(chapterUrl(id));
     const nameReusedAt = record.predecessors.length > 0 ? record.named : undefined;
-    const rehearsal = { name, command: formatPlayCommand(name), variations: 1, isOwn: true, playUrl, nameReusedAt };
-    const step = createRehearsalStep(id, record.exclusiveIds, formatAlertTitle(incidentAlert), rehearsal);
+    // Outside the edition's directory, a stock name would play the stock incident.
+    const command = formatPlayCommand(formatIncidentName(record.file, stockNames));
+    const rehearsal = { name, command, variations: incident.variations, isOwn: true, playUrl, nameReusedAt };
+    const step = createRehearsalStep(id, record.exclusiveIds, formatAlertTitle(incident.alert), rehearsal);
     for (const spelling of namesById.get(id) ?? [name]) steps.set(toStepKey("rehearsal", spelling), step);
   }
   const offers = listAllRehearsalOffers(edition);
-  for (const name of stockNames) {
+  const addStockStep = (
+    id: string,
+    title: string,
+    rehearsal: Pick<TrackRehearsal, "name" | "command" | "variations">,
+  ): void => {
+    const playUrl = offers.find(({ name }) => name === id)?.url;
+    steps.set(
+      toStepKey("rehearsal", id),
+      createRehearsalStep(id, [id], title, { ...rehearsal, isOwn: false, playUrl }),
+    );
+  };
+  for (const name of builtInNames) {
     const { summary, variations } = readStoredResult(bookDir, name)!.card;
-    const playUrl = offers.find((offer) => offer.name === name)?.url;
-    const rehearsal = { name, command: getRehearsalCommand({ name }), variations, isOwn: false, playUrl };
-    steps.set(toStepKey("rehearsal", name), createRehearsalStep(name, [name], summary, rehearsal));
+    addStockStep(name, summary, { name, command: getRehearsalCommand({ name }), variations });
+  }
+  for (const card of listStockIncidentCards(edition)) {
+    const { name, title, variations } = card;
+    // A track may already use this name for a page that has since been renamed.
+    if (steps.has(toStepKey("rehearsal", name))) continue;
+    addStockStep(name, title, { name, command: getStockIncidentCommand(card), variations });
   }
   return steps;
 }

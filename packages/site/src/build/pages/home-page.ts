@@ -6,7 +6,7 @@ import { icon } from "../../features/navigation/icons.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
 import { featuredPuzzle } from "../data/card-chapters.ts";
 import { countChapters } from "../data/course.ts";
-import { listAllRehearsalOffers, renderGameInvitation } from "../data/rehearsals.ts";
+import { listOffersByRunbook, renderGameInvitation } from "../data/rehearsals.ts";
 import { getBookTitle } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -47,7 +47,7 @@ function describeReading(book: SiteBook): Door {
 }
 
 function describePractice(book: SiteBook): Door {
-  const [worstOutage] = listAllRehearsalOffers(book)
+  const [worstOutage] = listOffersByRunbook(book)
     .map(({ card }) => card.timeline)
     .toSorted((a, b) => b.failedRequests - a.failedRequests);
   const onServers =

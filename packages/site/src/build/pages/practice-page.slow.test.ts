@@ -72,7 +72,7 @@ it("lists the investigations under their released anchor and storage keys", () =
 });
 
 it("shows each rehearsal's alert as text, with no chart", () => {
-  for (const { card } of listAllRehearsalOffers(book)) expect(groups[2]).toContain(escapeHtml(card.alert));
+  for (const { alert } of listAllRehearsalOffers(book)) expect(groups[2]).toContain(escapeHtml(alert));
   expect(groups[2]).not.toContain("<svg");
 });
 
@@ -100,8 +100,8 @@ it("lists an edition's own drill, with its text escaped", () => {
 it("lists an edition's playable postmortems first, by their alerts, since a title can give away the cause", () => {
   const pages = [
     { id: "pages/notes", title: "Notes" },
-    { id: "pages/may", title: "May <outage>", incidentAlert: "<b>Checkout</b> is down." },
-    { id: "pages/june", title: "June", incidentAlert: "word ".repeat(100) },
+    { id: "pages/may", title: "May <outage>", incident: { file: "pages/may.md", alert: "<b>Checkout</b> is down." } },
+    { id: "pages/june", title: "June", incident: { file: "pages/june.md", alert: "word ".repeat(100) } },
   ];
   const [first = ""] = buildPracticePage({ ...book, pages } as unknown as SiteBook)
     .html.split("<h2")

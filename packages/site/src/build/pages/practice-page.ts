@@ -150,11 +150,9 @@ function renderRealServersGroup(book: SiteBook): string {
     title: first.title,
     text: `A <a href="/docs/guides/rehearse/">rehearsal</a> breaks real servers in a sandbox. You get a shell, hints if you want them, and a grade.${renderGameInvitation(book)}`,
     action: "Rehearse it",
-    picture: renderAlert(first.card.alert),
+    picture: renderAlert(first.alert),
   });
-  const cards = rest.map(({ url, title, note, card }) =>
-    renderPick({ url, title, text: `Alert: ${card.alert}`, note }),
-  );
+  const cards = rest.map(({ url, title, note, alert }) => renderPick({ url, title, text: `Alert: ${alert}`, note }));
   const more = renderFold(
     pluralize(rest.length, "more rehearsal"),
     `<div class="picks picks-wide">${cards.join("\n")}</div>`,
@@ -165,12 +163,12 @@ function renderRealServersGroup(book: SiteBook): string {
 
 /** Lists an edition's own postmortems that can be played. Without any, there's no such group. */
 function renderOwnIncidentsGroup(book: SiteBook): string {
-  const cards = listAllPages(book).flatMap(({ id, incidentAlert }) =>
-    incidentAlert === undefined
+  const cards = listAllPages(book).flatMap(({ id, incident }) =>
+    incident === undefined
       ? []
       : renderPick({
           url: getPlayUrl(chapterUrl(id)),
-          title: formatAlertTitle(incidentAlert),
+          title: formatAlertTitle(incident.alert),
           text: "One of our own outages.",
           note: "On real servers",
         }),

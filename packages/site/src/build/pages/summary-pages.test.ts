@@ -5,7 +5,7 @@ import { readMeeting } from "../data/meeting.ts";
 import { listMergedPages } from "../data/merged-pages.ts";
 import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
-import { listRehearsalOffers } from "../data/rehearsals.ts";
+import { listOffersByRunbook } from "../data/rehearsals.ts";
 import { buildSummaryPage } from "./summary-pages.ts";
 
 const chapters = book.parts.flatMap((part) => part.chapters);
@@ -93,7 +93,7 @@ it("links each question to a check that says what has to happen", () => {
 });
 
 it("links to the rehearsals, including any on the same page as a check", () => {
-  const offers = chapters.flatMap((chapter) => listRehearsalOffers(chapter, book));
+  const offers = listOffersByRunbook(book);
   const linked = findLinks("Rehearse it");
   expect(linked.map((link) => offers.find(({ url }) => url === link)?.name)).toEqual([
     "deleted-data",

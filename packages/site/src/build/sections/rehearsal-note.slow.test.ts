@@ -4,6 +4,7 @@ import type { Chapter } from "@fieldbook/content";
 import { listSearchEntries, splitMarkdown } from "@fieldbook/content/browser";
 import { listRehearsals } from "@fieldbook/content/rehearsals";
 import { computeStepsDigest, parseRunbookSteps, readMarkdown } from "@fieldbook/content/runbook-steps";
+import { listStockIncidentFiles } from "@fieldbook/content/stock-incidents";
 import { expect, it } from "vitest";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { listAllRehearsalOffers } from "../data/rehearsals.ts";
@@ -75,7 +76,7 @@ it("exports the steps that were run as Markdown, and keeps the notes out of sear
 it("offers every rehearsal, easiest first", () => {
   const offers = listAllRehearsalOffers(book);
   const names = chapters.flatMap((item) => listRehearsals(bookDir, item).map(({ name }) => name));
-  expect(new Set(offers.map(({ name }) => name))).toEqual(new Set(names));
+  expect(new Set(offers.map(({ name }) => name))).toEqual(new Set([...names, ...listStockIncidentFiles(bookDir)]));
   expect(offers.map(({ note }) => note.split(" ")[0]).join("")).toMatch(/^(?:Easy)+(?:Medium)+(?:Hard)+$/u);
   expect(offers[0]!.url).toBe("/practice/rehearse-blocked-table/");
 });
