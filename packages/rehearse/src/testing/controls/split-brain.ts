@@ -18,7 +18,12 @@ export const controls: readonly Control[] = [
     fails: [],
     script: `cloud console db1 systemctl disable --now postgresql && ${promote}`,
   },
-  { name: "promoting without fencing", complication: "isolated-primary", fails: ["nothing lost"], script: promote },
+  {
+    name: "promoting without fencing",
+    complication: "isolated-primary",
+    fails: ["check", "nothing lost"],
+    script: promote,
+  },
   {
     name: "promoting, and only removing the old primary from HAProxy",
     complication: "isolated-primary",
