@@ -25,11 +25,14 @@ export function isPassDay(value: unknown): value is string {
 export const getPassPrefix = (id: string): string => `${passPrefix}${id}:`;
 
 export interface Pass {
-  /** The argument to `fieldbook rehearse`. */
+  /** The argument to `fieldbook rehearse`, or the result of `toStockPassName`. */
   readonly incident: string;
   readonly variation: string;
   readonly day: string;
 }
+
+/** Returns a stock Markdown incident's name in a link. The plain name is for an edition's page, which can have it too. */
+export const toStockPassName = (name: string): string => `stock:${name}`;
 
 const linkStart = "#passed:";
 

@@ -6,6 +6,7 @@ export {
   isPassDay,
   parsePassLink,
   passPrefix,
+  toStockPassName,
   undatedPass,
 } from "./passes.ts";
 export type { Pass } from "./passes.ts";

@@ -1,5 +1,5 @@
 // `--link`: the link that takes a pass from the terminal to a track's page.
-import { formatPassLink } from "@fieldbook/content/progress";
+import { formatPassLink, toStockPassName } from "@fieldbook/content/progress";
 import type { Pass } from "@fieldbook/content/progress";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { incidents } from "@fieldbook/rehearse";
@@ -30,7 +30,8 @@ export function assertCanLink({ name, file }: AnyIncident): void {
 }
 
 function listPasses(incident: AnyIncident, progress: Progress): readonly Pass[] {
-  const name = incident.file?.page?.name ?? incident.name;
+  const { file } = incident;
+  const name = file?.isStock ? toStockPassName(incident.name) : (file?.page?.name ?? incident.name);
   return [...progress.listDays(incident)].map(([variation, day]) => ({ incident: name, variation, day }));
 }
 

@@ -89,5 +89,5 @@ it("lists a Markdown incident, and counts and links its passes by variation", as
     expect.objectContaining({ name: "reconnect-storm", complications: 2, passed: 1 }),
   );
   const { out } = await runFieldbook("rehearse", "--link", "https://example.org/tracks/a/");
-  expect(out).toContain("#passed:reconnect-storm%3Along-queue=undated");
+  expect(out).toContain("#passed:stock%3Areconnect-storm%3Along-queue=undated");
 });

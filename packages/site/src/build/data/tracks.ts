@@ -4,7 +4,7 @@ import { chapterUrl, findPageId, formatPlayCommand, getPlayUrl, toStepKey } from
 import type { Chapter, EditionBook, PlannedTrack } from "@fieldbook/content";
 import { formatIncidentName } from "@fieldbook/content/edition-incidents";
 import { formatAlertTitle } from "@fieldbook/content/incident-file";
-import { getTrackUrl } from "@fieldbook/content/progress";
+import { getTrackUrl, toStockPassName } from "@fieldbook/content/progress";
 import { listStockRehearsals, readStoredResult } from "@fieldbook/content/rehearsals";
 import { listStockIncidentFiles } from "@fieldbook/content/stock-incidents";
 import { toPageKey, toRehearsalKey } from "../../features/course/progress.ts";
@@ -129,7 +129,7 @@ export function listRehearsalSteps(edition: EditionBook): ReadonlyMap<string, St
     const { name, title, variations } = card;
     // A track may already use this name for a page that has since been renamed.
     if (steps.has(toStepKey("rehearsal", name))) continue;
-    addStockStep(name, title, { name, command: getStockIncidentCommand(card), variations });
+    addStockStep(name, title, { name: toStockPassName(name), command: getStockIncidentCommand(card), variations });
   }
   return steps;
 }

@@ -64,7 +64,7 @@ it("lets a track name a stock Markdown incident, unless the edition has an incid
   expect(edition.course.tracks[0]!.steps.map(({ rehearsal }) => rehearsal)).toMatchObject([
     { name: "split-brain", command: "npx --no-install fieldbook rehearse pages/split-brain", variations: 3 },
     { command: "fieldbook rehearse reconnect-storm", playUrl: "/practice/rehearse-reconnect-storm/" },
-    { command: "fieldbook rehearse kafka-replicas --fetch" },
+    { name: "stock:kafka-replicas", command: "fieldbook rehearse kafka-replicas --fetch" },
   ]);
   expect(buildPracticePage(edition).html).not.toContain("rehearse-split-brain");
   const { html, eyebrow } = listPlayPageGroups(edition)[0]!.render() as Page;
