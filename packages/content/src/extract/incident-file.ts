@@ -234,11 +234,11 @@ export function hasIncidentScript(markdown: string): boolean {
   }
 }
 
-/** Returns a page's alert, or `undefined` if `fieldbook rehearse` doesn't accept the file as an incident. */
-export function findPlayableAlert(page: ParsedPage): string | undefined {
+/** Returns a page's incident, or `undefined` if `fieldbook rehearse` doesn't accept the file as an incident. */
+export function findPlayableIncident(page: ParsedPage): IncidentFile | undefined {
   if (!containsFault(page.tree)) return undefined;
   try {
-    return readIncident(page).alert;
+    return readIncident(page);
   } catch (error) {
     if (error instanceof ContentError) return undefined;
     throw error;

@@ -165,7 +165,7 @@ export class PageReader {
     if (unclearMark !== undefined)
       this.warnings.push(describeUnclearMark(unclearMark, source.path, "the page is withheld"));
     const { text } = page.parsed;
-    const incident = readPageIncident(page, file, original);
+    const incident = readPageIncident(page, file);
     reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));

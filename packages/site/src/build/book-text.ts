@@ -16,5 +16,6 @@ export { renderPrintedRecall } from "./sections/recall-section.ts";
 export { renderTakeaways } from "./sections/takeaways.ts";
 export { renderOwnTest } from "./sections/test-status.ts";
 export { drawTimeline } from "./sections/rehearsal-timeline.ts";
+export { renderRichText } from "./sections/rich-text.ts";
 export { readDebriefStyles } from "./debrief-styles.ts";
 export { Markup, markup } from "../drawing/dashboard/markup.ts";

@@ -73,7 +73,7 @@ it("keeps a file's paragraphs, lists, tables, and links", () => {
   expect(renderDebriefPage({ ...createDebrief(""), richWhatHappened: readSection(markdown) })).toContain(
     '<p>See <a href="https://t.example/1" rel="noreferrer">it</a>.</p><h3>Whys</h3>' +
       '<ol start="2"><li><p><code>db1</code> was <strong>off</strong>.</p></li></ol>' +
-      "<table><tr><th>A</th></tr><tr><td>b</td></tr></table>",
+      '<div class="table-frame" tabindex="0" role="group" aria-label="Table"><table><tr><th>A</th></tr><tr><td>b</td></tr></table></div>',
   );
 });
 

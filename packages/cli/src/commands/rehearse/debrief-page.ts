@@ -4,10 +4,9 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { unitWarningsHeading } from "@fieldbook/rehearse";
 import type { Debrief, Failure, GradedCheck, Verdict } from "@fieldbook/rehearse";
-import { drawTimeline, Markup, markup, readDebriefStyles } from "@fieldbook/site/book-text";
+import { drawTimeline, Markup, markup, readDebriefStyles, renderRichText } from "@fieldbook/site/book-text";
 import { createHash } from "node:crypto";
 import { stripVTControlCharacters } from "node:util";
-import { renderRichText } from "./render-rich-text.ts";
 
 const tones: Readonly<Record<Verdict, string>> = { passed: "tone-ok", failed: "tone-bad", unknown: "tone-retry" };
 
