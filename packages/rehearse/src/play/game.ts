@@ -125,9 +125,11 @@ export class Game {
     return `${name === undefined ? "" : `${name}, `}${formatPrompt(this.#readTraffic())}`;
   }
 
-  /** Returns the rest of the briefing, if the fault used the network. */
+  /** Returns the rest of the briefing, if the fault may have used the network. */
   briefNetwork(width: number): string | undefined {
-    return formatNetworkBriefing(this.#rehearsal.sandbox.network, width);
+    const { file, complications } = this.#incident;
+    const hasVariations = file !== undefined && complications.length > 1;
+    return formatNetworkBriefing(this.#rehearsal.sandbox.network, hasVariations, width);
   }
 
   listVersions(): Promise<readonly string[]> {
