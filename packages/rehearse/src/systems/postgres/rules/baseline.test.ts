@@ -51,7 +51,7 @@ function respond(state: State, host: string, sql: string): readonly string[] | u
 
 interface Scenario {
   readonly fault?: Partial<State>;
-  readonly isOnlyRun?: boolean;
+  readonly isFromFile?: boolean;
   readonly allowance?: Allowance;
   readonly standbys?: readonly string[];
 }
@@ -59,7 +59,7 @@ interface Scenario {
 /** Records a healthy shop and its fault, and then applies the operator's changes to the healthy state. */
 async function createBaseline(
   changes: Partial<State>,
-  { fault, isOnlyRun = false, standbys = ["db2"] }: Scenario = {},
+  { fault, isFromFile = false, standbys = ["db2"] }: Scenario = {},
 ) {
   let state = healthy;
   const requests: ClientRequest[] = [{ startedAt: 0, endedAt: 0, error: "ERROR:  42P01: the incident's own error" }];
@@ -71,7 +71,7 @@ async function createBaseline(
   const shop = { sandbox, query, options: { hosts: ["db1", "db2"], standbys } };
   const baseline = await Baseline.recordHealthy(shop, { requests }, "lost");
   state = { ...healthy, ...fault };
-  await (isOnlyRun ? baseline.recordFileFault("db1") : baseline.recordFault());
+  await (isFromFile ? baseline.recordFileFault("db1") : baseline.recordFault());
   baseline.recordAlert();
   state = { ...healthy, ...changes };
   requests.push(...state.errors.map((error) => ({ startedAt: 0, endedAt: 0, error })));
@@ -109,11 +109,11 @@ it.each<[Partial<State>, Scenario, Problems]>([
   [{ coupons: { a: 1 } }, { fault: { coupons: { a: 1 } } }, {}],
   [{ coupons: { a: 1 } }, { allowance: { ownTables: ["coupons"] } }, {}],
   [{}, { fault: { coupons: { a: 1, b: 1, c: 1 } } }, { "other rows": "failed" }],
-  [{}, { fault: { coupons: { a: 1, b: 1, c: 1 } }, isOnlyRun: true }, {}],
-  [{ coupons: { a: 1 } }, { isOnlyRun: true }, { "other rows": "failed" }],
-  [{ coupons: { a: 1 } }, { fault: { coupons: undefined }, isOnlyRun: true }, { "other rows": "unknown" }],
-  [{ objects: [] }, { fault: { objects: undefined }, isOnlyRun: true }, { safeguards: "unknown" }],
-  [{ poolMode: "session" }, { fault: { objects: undefined }, isOnlyRun: true }, { safeguards: "failed" }],
+  [{}, { fault: { coupons: { a: 1, b: 1, c: 1 } }, isFromFile: true }, {}],
+  [{ coupons: { a: 1 } }, { isFromFile: true }, { "other rows": "failed" }],
+  [{ coupons: { a: 1 } }, { fault: { coupons: undefined }, isFromFile: true }, { "other rows": "unknown" }],
+  [{ objects: [] }, { fault: { objects: undefined }, isFromFile: true }, { safeguards: "unknown" }],
+  [{ poolMode: "session" }, { fault: { objects: undefined }, isFromFile: true }, { safeguards: "failed" }],
   [{ coupons: undefined }, {}, { "other rows": "unknown" }],
   [{ errors: [undefined, "ERROR:  23505: duplicate key", undefined] }, {}, { checkouts: "failed" }],
   [{ errors: [undefined, "ERROR:  42P01: the incident's own error"] }, {}, {}],
