@@ -374,7 +374,6 @@ describe("the documentation's examples", () => {
 it("has the same types and engine as the clone", () => {
   const program = `
 import { checkLinearizable, models } from "fieldbook/check";
-import { listStockIncidentFiles, loadStockIncident } from "@fieldbook/content/stock-incidents";
 import { runSystem } from "fieldbook/engine";
 import { findSystem } from "fieldbook/systems";
 
