@@ -13,7 +13,7 @@ import { assertHasFaultMarker, readIncidentScripts } from "./incident-scripts.ts
 import type { Fault, IncidentScripts, OwnScripts } from "./incident-scripts.ts";
 import { findSection, matchSectionTitle } from "./incident-sections.ts";
 import type { SectionName } from "./incident-sections.ts";
-import { splitByVariation } from "./incident-variations.ts";
+import { assertSeparate, splitByVariation } from "./incident-variations.ts";
 import { reducePage } from "./reduce-page.ts";
 import { readRichText } from "./rich-text.ts";
 import type { TextBlock } from "./rich-text.ts";
@@ -138,9 +138,11 @@ function readVariations(
   faults: readonly Fault[],
   nodes: readonly RootContent[],
   alert: readonly TextBlock[],
+  path: string,
 ): readonly Variation[] {
   const lines = faults.flatMap(({ variation, faultLine }) => (variation === undefined ? [] : faultLine));
   const { shared, own } = splitByVariation(nodes, lines);
+  assertSeparate({ shared, own }, path);
   const [sharedHints, sharedCause] = [readHints(readSection(shared, "hints")), readSection(shared, "whatHappened")];
   return faults.map((fault, index) => {
     const cause = [...readSection(own[index] ?? [], "whatHappened"), ...sharedCause];
@@ -188,7 +190,7 @@ function readIncident(page: ParsedPage): IncidentFile {
   const hints = findSection(nodes, "hints", hasText);
   const whatHappened = findSection(nodes, "whatHappened", hasText);
   const briefing = readRichText(readSection(nodes, "briefing"));
-  const variations = readVariations(faults, nodes, readRichText(alert.nodes));
+  const variations = readVariations(faults, nodes, readRichText(alert.nodes), path);
   const first = variations[0]!;
   return {
     path,

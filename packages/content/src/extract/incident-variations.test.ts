@@ -17,6 +17,10 @@ const sharedCause = "## What happened\n\nThe idea.";
 const ownText = (name: string): string => `### Hints\n\n1. Fix ${name}.\n\n### What happened\n\nIt was ${name}.`;
 const section = (name: string): string => `## Cause ${name}\n\n${fault(`variation=${name}`)}\n${ownText(name)}`;
 
+/** Returns both variations, each with these headings above its fault block. */
+const headedBy = (headings: string): string[] =>
+  ["a", "b"].map((name) => `${headings}\n\n${fault(`variation=${name}`)}\n${ownText(name)}`);
+
 const expected = [
   ["a", "Look. Fix a.", "It was a. The idea."],
   ["b", "Look. Fix b.", "It was b. The idea."],
@@ -30,6 +34,9 @@ it.each([
   [[sharedHints, "## Causes", ...["a", "b"].map((name) => section(name).replaceAll("## ", "### ")), sharedCause]],
   [[sharedHints, section("a"), section("b").replaceAll("## ", "### "), sharedCause]],
   [[sharedHints, "## Cause a", "> ~~~sh fault variation=a\n> true\n> ~~~", ownText("a"), section("b"), sharedCause]],
+  [[sharedHints, ...headedBy("## A cause\n\n### The fault"), sharedCause]],
+  [[sharedHints, ...headedBy("## Root cause 1"), sharedCause]],
+  [[sharedHints, sharedCause, ...headedBy("# A cause")]],
 ])("gives each variation its own text and the shared text, and never another's (layout %#)", (parts) => {
   expect(summarize(...parts)).toEqual(expected);
 });
@@ -75,6 +82,12 @@ it.each([
   [[fault("variation=a"), fault("variation=b", " ")], /^a\.md:12: There's no fault to run/u],
   [[fault("variation=a on=checkout"), fault("variation=b data-loss=permanent")], /^a\.md:12: data-loss= doesn't/u],
   [[fault("variation=a"), fault("check variation=a")], /^a\.md:12: A check block has no option "variation"/u],
+  [[section("a"), section("b")].map((text) => text.replaceAll("###", "##")), /^a\.md:27: This section repeats/u],
+  [
+    ["## Causes", fault("variation=a"), ownText("a"), fault("variation=b"), ownText("b")],
+    /^a\.md:27: This section rep/u,
+  ],
+  [[section("a"), "### Briefing\n\nIt's a.", section("b")], /^a\.md:21: Every variation has the same briefing/u],
   [[fault("variation")], /^a\.md:7: "variation" has no value/u],
   [[fault("variation=a;reboot")], /^a\.md:7: "a;reboot" isn't a valid variation name/u],
   [[fault("lesson=a'b")], /^a\.md:7: "a'b" isn't the ID of a page/u],

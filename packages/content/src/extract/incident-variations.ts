@@ -1,5 +1,6 @@
 /** Finds the part of an incident's page that belongs to each variation. */
 import type { Heading, Nodes, RootContent } from "mdast";
+import { ContentError } from "../content-error.ts";
 import { matchSectionTitle } from "./incident-sections.ts";
 import { toText } from "./runbook-steps.ts";
 
@@ -25,22 +26,56 @@ function listAncestors(nodes: readonly RootContent[]): readonly (readonly Headin
 }
 
 /**
- * A variation has the section that its fault block is in. A block that comes after its own hints is still in the same
- * section as they are, so headings such as "Hints" don't count.
+ * Returns the heading of a variation's section: the outermost one with no other variation's fault under it. If there's
+ * none, it's the innermost one, not counting the page's title or a heading such as "Hints."
  *
- * @param lines The line of each variation's fault block.
+ * @param own The headings that its fault block is under, innermost first.
+ * @param others The same for each of the other variations.
  */
+function findHeading(own: readonly Heading[], others: readonly (readonly Heading[])[]): Heading | undefined {
+  const outermost = own.findLast((heading) => others.length > 0 && !others.flat().includes(heading));
+  return outermost ?? own.find((heading) => heading.depth > 1 && matchSectionTitle(toText(heading)) === undefined);
+}
+
+/** @param lines The line of each variation's fault block. */
 export function splitByVariation(nodes: readonly RootContent[], lines: readonly number[]): PageParts {
   const ancestors = listAncestors(nodes);
-  const headings = lines.map((line) =>
-    ancestors[nodes.findIndex((node) => hasCodeAt(node, line))]?.find(
-      (heading) => heading.depth > 1 && matchSectionTitle(toText(heading)) === undefined,
-    ),
-  );
+  const aboveFaults = lines.map((line) => ancestors[nodes.findIndex((node) => hasCodeAt(node, line))] ?? []);
+  const headings = aboveFaults.map((own, index) => findHeading(own, aboveFaults.toSpliced(index, 1)));
   const owners = ancestors.map((open) => open.find((heading) => headings.includes(heading)));
   const listOwnedBy = (heading: Heading | undefined) => nodes.filter((_, index) => owners[index] === heading);
   return {
     shared: listOwnedBy(undefined),
     own: headings.map((heading) => (heading === undefined ? [] : listOwnedBy(heading))),
   };
+}
+
+const listSections = (nodes: readonly RootContent[]) =>
+  nodes.flatMap((node) => {
+    const title = node.type === "heading" ? matchSectionTitle(toText(node)) : undefined;
+    return title === undefined || title.match === "fallback" ? [] : { node, name: title.name };
+  });
+
+/**
+ * Rejects a layout in which one variation's player would get another's text.
+ *
+ * @throws ContentError
+ */
+export function assertSeparate({ shared, own }: PageParts, path: string): void {
+  if (own.length < 2) return;
+  const reject = (node: RootContent, problem: string, hint: string): ContentError =>
+    new ContentError({ path, line: node.position?.start.line ?? 1 }, problem, hint);
+  for (const part of [shared, ...own]) {
+    const sections = listSections(part);
+    for (const [index, { node, name }] of sections.entries()) {
+      if (name === "alert" || name === "briefing") {
+        if (part === shared || own.every((other) => other.includes(node))) continue;
+        const hint = "Move it out from under the variation's heading.";
+        throw reject(node, `Every variation has the same ${name}, but this section is inside one of them.`, hint);
+      }
+      if (sections.findIndex((section) => section.name === name) === index) continue;
+      const hint = "Give each variation its own heading, and put its fault block and its subsections under that.";
+      throw reject(node, "This section repeats an earlier one, so it isn't clear which variation it's for.", hint);
+    }
+  }
 }
