@@ -91,6 +91,6 @@ export function describeUnchecked({ stored, check }: OwnIncidentFile, coverage: 
     ...(excusedServices.length === 0
       ? []
       : [`Because of the network's fault, it didn't require ${formatList(excusedServices)}.`]),
-    ...(hasHealed ? ["It can miss harm that starts more than 15 seconds after the network heals."] : []),
+    ...(hasHealed ? ["It can miss damage that starts more than 15 seconds after the network heals."] : []),
   ].join(" ");
 }
