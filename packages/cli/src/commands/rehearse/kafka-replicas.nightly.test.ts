@@ -64,7 +64,8 @@ describe.skipIf(skipReason !== undefined)(title, () => {
     copy = copyIncident();
   }, 600_000);
 
-  it.for(controls)("grades $name", { timeout: 900_000 }, async (control) => {
+  const cases = controls.map((control) => [control.name, control] as const);
+  it.for(cases)("grades %s", { timeout: 900_000 }, async ([, control]) => {
     useEmptyCache();
     const file = readIncidentFile(copy);
     const signal = new AbortController().signal;
