@@ -30,6 +30,17 @@ describe.skipIf(!canRun)("variations and quick starts (needs Linux)", { concurre
     expect([combineVerdicts(checks), checks.at(-1)?.name]).toEqual(["passed", "control"]);
   });
 
+  it("runs a short fault with nothing in flight after a quick start", async ({ onTestFinished }) => {
+    const incident = createIncident(
+      withFault("ls /srv > /tmp/seen; sleep 1; ls /srv >> /tmp/seen; touch /srv/down", "on=ours start=quick"),
+      block("setup", "true"),
+      block("request", "[ ! -e /srv/down ]; touch /srv/busy; sleep 2; rm /srv/busy"),
+    );
+    const game = await Game.start(incident, 0, { getWidth: () => 80 });
+    onTestFinished(() => game.stop());
+    expect(await game.type("! grep busy /tmp/seen && [ -e /tmp/seen ]")).toMatchObject({ ok: true });
+  });
+
   it.for([
     ["doesn't survive a reboot", "ssh one touch /run/up", /The request block fails after a reboot of the healthy/u],
     [

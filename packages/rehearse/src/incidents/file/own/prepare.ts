@@ -134,7 +134,11 @@ async function gradeHealthy(system: OwnSystem, setup: Block, options: FaultOptio
   const firstRun = { inRow: healthyStreak, patienceSeconds: setupPatienceSeconds, isFirstRun: true } as const;
   const hint = `The system has to work within ${setupPatienceSeconds} seconds of the setup, so wait there for a slow program.`;
   await assertServed(system, await watchService(customers, firstRun), "before the fault", hint);
-  if (options.skipsHealthyGrade === true) return listRequired(await readServices(sandbox), file.mayChange);
+  if (options.skipsHealthyGrade === true) {
+    // A short fault has to run with nothing in flight here too.
+    const [services] = await Promise.all([readServices(sandbox), drain(system)]);
+    return listRequired(services, file.mayChange);
+  }
   const [ids, services] = await Promise.all([requireIds(system), readServices(sandbox)]);
   const { result, servicesAtBoot } = await rebootAndWatch(system, requestsInRow);
   await assertServed(system, result, "after a reboot of the healthy system", servicesHint);
