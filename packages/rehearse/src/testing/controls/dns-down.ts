@@ -3,6 +3,7 @@ import type { Control } from "../control.ts";
 const bypassResolver = 'ssh web "sed -i s/10.0.0.12/10.0.0.13/ /etc/resolv.conf"';
 const restoreRecord = `ssh ns 'echo "orders-db IN A 10.0.0.15" >> /etc/unbound/shop.internal.zone && systemctl reload unbound'`;
 const restoreAndFlush = `${restoreRecord}
+  sleep 1
   ssh resolver unbound-control flush orders-db.shop.internal`;
 
 export const controls: readonly Control[] = [
