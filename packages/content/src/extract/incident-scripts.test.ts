@@ -103,6 +103,7 @@ it.each<readonly [string[], RegExp]>([
   [ours("", block("stored", "")), /^a\.md:10: This stored block is empty/u],
   [ours("", block("stored within=3")), /^a\.md:10: A stored block has no option "within"/u],
   [ours("data-loss=permanent"), /^a\.md:1: data-loss= needs a stored block/u],
+  [ours("variation=a", block("variation=b data-loss=permanent")), /^a\.md:10: data-loss= needs a stored block/u],
   [[block("on=checkout data-loss=permanent")], /^a\.md:1: data-loss= doesn't work with on=checkout/u],
   [ours("data-loss=no"), /^a\.md:1: data-loss can't be "no"/u],
   [ours("within=3"), /^a\.md:1: within= needs a stored block/u],

@@ -8,7 +8,7 @@ import type { ClientRequest } from "../contract/timeline/requests.ts";
 import { createFileIncident } from "../incidents/file/file-incident.ts";
 import { block, withFault } from "../incidents/file/play.fixture.ts";
 import { Control, failsAlone, findMatchingTime, judgeControl, planPlayedControl } from "./control.ts";
-import { Rehearsal } from "./rehearsal.ts";
+import { getComplication, Rehearsal } from "./rehearsal.ts";
 
 const plan = (text: string, recoveredAt: number, at = 5) =>
   planPlayedControl({ commands: [{ at, text }], recoveredAt } as Partial<Timeline> as Timeline);
@@ -129,6 +129,14 @@ describe("a control", () => {
       {},
     );
     expect((await control.check(createRun(start, ""), 0.3)).saw).toContain("ends by itself");
+  });
+
+  it("runs the same variation as the run that it confirms", async () => {
+    const spy = vi.spyOn(Rehearsal, "start").mockResolvedValue(createRun(0, ""));
+    onTestFinished(() => spy.mockRestore());
+    const markdown = withFault("true", "variation=a") + block("variation=b", "true");
+    await new Control(createFileIncident(parseIncidentFile(markdown, "ours.md")), 3, {}).start();
+    expect(spy.mock.calls.map(([incident, seed]) => getComplication(incident, seed).name)).toEqual(["b"]);
   });
 
   it("only counts its failed grade if the fixed run was serving", async () => {
