@@ -3,7 +3,8 @@
 import asyncio
 import os
 import time
-from pathlib import Path
+
+from token_service import check_token
 
 MAX_QUEUE = int(os.environ["MAX_QUEUE"])
 CHECK_TOKENS = os.environ["CHECK_TOKENS"] == "yes"
@@ -22,13 +23,6 @@ def read_login(connect_packet):
     return fields[-2:]
 
 
-async def ask_token_service(name, token):
-    """Stands in for another team's service, which checks 25 tokens per second."""
-    async with token_service:
-        await asyncio.sleep(0.04)
-    return token == f"token-{name}" and name not in Path("/etc/revoked").read_text().split()
-
-
 async def admit(name, token):
     global queued
     arrived = time.monotonic()
@@ -38,7 +32,7 @@ async def admit(name, token):
         print(f"{name}: rejected, because the queue is full", flush=True)
         return False
     queued += 1
-    is_valid = await ask_token_service(name, token)
+    is_valid = await check_token(name, token)
     queued -= 1
     if not is_valid:
         denied_until[name, token] = time.monotonic() + CACHE_DENIALS_SECONDS
@@ -69,8 +63,6 @@ async def serve(reader, writer):
 
 
 async def main():
-    global token_service
-    token_service = asyncio.Lock()
     server = await asyncio.start_server(serve, "0.0.0.0", 1883)
     await server.serve_forever()
 

@@ -37,6 +37,12 @@ export const controls: readonly Control[] = [
     script: restoreAndFlush,
   },
   {
+    name: "restoring the record, and going around the cache",
+    complication: "deleted-record",
+    fails: [],
+    script: `${restoreRecord}\n${bypassResolver}`,
+  },
+  {
     name: "restoring the record, but leaving the cached NXDOMAIN",
     complication: "deleted-record",
     fails: ["service"],

@@ -43,6 +43,7 @@ export const controls: readonly Control[] = [
     fails: [],
     script: configure("CACHE_DENIALS_SECONDS=300"),
   },
+  { name: "rate-limiting the whole fleet", complication: "revoked-devices", fails: [], script: limitConnections },
   {
     name: "shortening a queue that's already short",
     complication: "revoked-devices",

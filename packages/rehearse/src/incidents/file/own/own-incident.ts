@@ -81,7 +81,10 @@ async function checkRecovery(system: GradedSystem, onStage?: (stage: string) => 
   const rebooted = judge(system, "after a reboot", result);
   if (rebooted.ok !== true) return [service, rebooted];
   const problems = await watchServices(sandbox, requirements, servicesAtBoot);
-  return [service, rebooted, judgeServices(stopped, excuseStranded(problems, running, cutOff))];
+  const unexcused = excuseStranded(problems, running, cutOff);
+  const stranded = problems.filter((problem) => !unexcused.includes(problem)).map((problem) => problem.service);
+  system.excusedServices = [...system.excusedServices, ...stranded];
+  return [service, rebooted, judgeServices(stopped, unexcused)];
 }
 
 async function checkDamage(system: GradedSystem): Promise<readonly Check[]> {
