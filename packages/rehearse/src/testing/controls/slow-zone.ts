@@ -7,7 +7,7 @@ const editShop = (file: string, sed: string): string =>
 const drain = `ssh lb "sed -i '/server web2/s/check/disabled check/' /etc/haproxy/haproxy.cfg && systemctl reload haproxy"`;
 const batch = editShop("shop.py", String.raw`s/return any(.*/return any(db.smismember(\"recalled\", items))/`);
 const failOver = `redis-cli -h redis2 REPLICAOF NO ONE && redis-cli -h redis2 CONFIG REWRITE
-  ${editShop("shop.env", "s/redis1/redis2/")}
+  ${editShop("shop.conf", "s/redis1/redis2/")}
   redis-cli -h redis1 REPLICAOF redis2 6379 && redis-cli -h redis1 CONFIG REWRITE`;
 
 export const controls: readonly Control[] = [
