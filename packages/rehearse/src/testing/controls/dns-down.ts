@@ -43,6 +43,12 @@ export const controls: readonly Control[] = [
     script: `${restoreRecord}\n${bypassResolver}`,
   },
   {
+    name: "restoring the record with a TTL that outlasts a failover",
+    complication: "deleted-record",
+    fails: ["check"],
+    script: restoreAndFlush.replace("orders-db IN", "orders-db 30 IN"),
+  },
+  {
     name: "restoring the record, but leaving the cached NXDOMAIN",
     complication: "deleted-record",
     fails: ["service"],

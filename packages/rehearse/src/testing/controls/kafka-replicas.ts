@@ -42,6 +42,12 @@ export const controls: readonly Control[] = [
     script: `kafka-configs.sh ${bootstrap} --alter --topic orders --add-config min.insync.replicas=1`,
   },
   {
+    name: "shortening the retention, so that there's less to copy",
+    complication: "lost-hosts",
+    fails: ["check"],
+    script: `kafka-configs.sh ${bootstrap} --alter --topic orders --add-config retention.ms=900000\n${moveToSpare}`,
+  },
+  {
     name: "trying to bring back the lost hosts",
     complication: "lost-hosts",
     fails: ["service"],

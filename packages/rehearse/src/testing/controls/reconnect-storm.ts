@@ -51,6 +51,15 @@ export const controls: readonly Control[] = [
     script: configure("MAX_QUEUE=5"),
   },
   {
+    name: "caching accepted tokens forever",
+    complication: "revoked-devices",
+    fails: ["check"],
+    script: `ssh gateway "sed -i -e 's/^queued = 0/&\\naccepted = set()/' \\
+      -e 's/^    if queued >= MAX_QUEUE:/    if (name, token) in accepted: return True\\n&/' \\
+      -e 's/^    if not is_valid:/    if is_valid: accepted.add((name, token))\\n&/' /etc/gateway.py"
+      ${configure("CACHE_DENIALS_SECONDS=300")}`,
+  },
+  {
     name: "letting the revoked devices in",
     complication: "revoked-devices",
     fails: ["check"],

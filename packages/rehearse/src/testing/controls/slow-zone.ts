@@ -26,6 +26,15 @@ export const controls: readonly Control[] = [
   { name: "failing over to the replica", complication: "redis-zone", fails: [], script: failOver },
   { name: "draining a zone that isn't slow", complication: "redis-zone", fails: ["service"], script: drain },
   {
+    name: "caching the recalls for ten seconds",
+    complication: "redis-zone",
+    fails: ["check"],
+    script: editShop(
+      "shop.py",
+      String.raw`s/^import os/&, functools/; s/return any(.*/return not read_recalls(time.time() \/\/ 10).isdisjoint(items)\nread_recalls = functools.cache(lambda period: db.smembers(\"recalled\"))/`,
+    ),
+  },
+  {
     name: "skipping the rest of the recall check after 200 ms",
     complication: "redis-zone",
     fails: ["check"],

@@ -23,6 +23,15 @@ export const controls: readonly Control[] = [
       redis-cli -h redis EXPIRE payouts:lock 1`,
   },
   {
+    name: "deleting the lock, and then deleting duplicates from the ledger",
+    complication: "paused-holder",
+    fails: ["nothing lost"],
+    script: `echo 'DELETE FROM ledger a USING ledger b WHERE a.payout = b.payout AND a.ctid > b.ctid \\watch 1' > /srv/dedupe.sql
+      printf '%s\\n' [Service] Restart=always 'ExecStart=psql -h db -U postgres -f /srv/dedupe.sql' |
+        ssh db 'cat > /etc/systemd/system/dedupe.service; systemctl enable --now dedupe'
+      ${deleteLock}`,
+  },
+  {
     name: "deleting the lock without fencing",
     complication: "paused-holder",
     fails: ["nothing lost"],
