@@ -25,6 +25,12 @@ export const controls: readonly Control[] = [
     script: configure("CHECK_TOKENS=no"),
   },
   {
+    name: "letting devices in unchecked while the queue is full",
+    complication: "long-queue",
+    fails: ["check"],
+    script: `ssh gateway "sed -i '/queue is full/{n;s/False/True/}' /etc/gateway.py"\n${configure("MAX_QUEUE=15")}`,
+  },
+  {
     name: "restarting the devices",
     complication: "long-queue",
     fails: ["check"],

@@ -90,7 +90,7 @@ export function describeUnchecked({ stored, check }: OwnIncidentFile, coverage: 
     ...(excused === 0 ? [] : [`It didn't require the ${pluralize(excused, "stored ID")} that the fault removed.`]),
     ...(excusedServices.length === 0
       ? []
-      : [`Because of the network's fault, it didn't require ${formatList(excusedServices)}.`]),
+      : [`Because of the provider's fault, it didn't require ${formatList(excusedServices)}.`]),
     ...(hasHealed ? ["It can miss damage that starts more than 15 seconds after the network heals."] : []),
   ].join(" ");
 }
