@@ -17,7 +17,9 @@ while redis-cli -h $old INFO replication | grep -E 'waiting-for-sync|failover-in
 for host in db1 db2; do redis-cli -e -h $host CONFIG REWRITE; done
 
 zone=/etc/unbound/shop.internal.zone
+# The record keeps its TTL, if it has one.
+ttl=$(ssh ns cat $zone | awk '/^orders-db[. \t]/ && $2 ~ /^[0-9]/ { ttl = $2 } END { print ttl }')
 ssh ns "sed -i -E -e '/^orders-db[.[:space:]]/d' -e 's/(SOA ns oncall) [0-9]+/\1 $(date +%s)/' $zone &&
-  echo 'orders-db IN A $address' >> $zone &&
+  echo 'orders-db $ttl IN A $address' >> $zone &&
   systemctl reload unbound" || fail "the zone on ns couldn't be updated"
 echo "$new is now the primary"

@@ -32,6 +32,12 @@ export const controls: readonly Control[] = [
       ${deleteLock}`,
   },
   {
+    name: "fencing the holder, and emptying the ledger",
+    complication: "paused-holder",
+    fails: ["check"],
+    script: `cloud stop worker1; ${psql} 'TRUNCATE ledger'; ${deleteLock}`,
+  },
+  {
     name: "deleting the lock without fencing",
     complication: "paused-holder",
     fails: ["nothing lost"],
