@@ -47,6 +47,9 @@ interface GameOptions extends RehearsalOptions {
 /** The delay before a control starts, unless it started with the game. Otherwise, grading would take as long as the game did. */
 const controlDelayMs = 30_000;
 
+/** After a quick start, every grade waits for the control, so it only leaves time for the prompt to appear. */
+const quickControlDelayMs = 2000;
+
 /** Whether a grade differs from what doing nothing would get. That always fails, and never causes damage. */
 export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
   combineVerdicts(checks) !== "failed" ||
@@ -110,7 +113,7 @@ export class Game {
       await rehearsal.client.waitForCurrentResult();
       game.#fingerprint = await game.#readFingerprint();
       rehearsal.restartTimeline();
-      const delayMs = skipsHealthyGrade ? 0 : controlDelayMs;
+      const delayMs = skipsHealthyGrade ? quickControlDelayMs : controlDelayMs;
       game.#controlTimer = setTimeout(() => void game.#control?.start(), delayMs).unref();
       return game;
     } catch (error) {

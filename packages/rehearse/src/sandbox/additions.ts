@@ -1,4 +1,5 @@
 // What an incident adds to a sandbox before its hosts boot.
+import { createReadStream, statSync } from "node:fs";
 import type { MountedArchive } from "./archive-cache.ts";
 
 export interface AddedFile {
@@ -8,9 +9,14 @@ export interface AddedFile {
   readonly isExecutable: boolean;
 }
 
+/** A large file on this machine, which is streamed so that it's only in memory once. */
+export interface CopiedFile extends Omit<AddedFile, "content"> {
+  readonly source: string;
+}
+
 export interface Additions {
   /** Each host gets its own copy of the ones in /etc. Those in `filesDir` are read-only. */
-  readonly files: readonly AddedFile[];
+  readonly files: readonly (AddedFile | CopiedFile)[];
   /** More names for the sandbox's only user. */
   readonly users: readonly string[];
   /** Empty directories in /etc and /var, for every host. */
@@ -24,9 +30,10 @@ export const noAdditions: Additions = { files: [], users: [], dirs: [] };
 export const filesDir = "/srv/files";
 
 /** Yields the input for unpack.sh. */
-export function* packFiles(files: readonly AddedFile[]): Generator<Buffer> {
-  for (const { path, content, isExecutable } of files) {
-    yield Buffer.from(`${isExecutable ? "x" : "-"} ${content.length} ${path}\0`);
-    yield content;
+export async function* packFiles(files: Additions["files"]): AsyncGenerator<Buffer> {
+  for (const file of files) {
+    const size = "content" in file ? file.content.length : statSync(file.source).size;
+    yield Buffer.from(`${file.isExecutable ? "x" : "-"} ${size} ${file.path}\0`);
+    yield* "content" in file ? [file.content] : createReadStream(file.source, { highWaterMark: 1 << 20 });
   }
 }

@@ -56,7 +56,10 @@ const listOwnedDirs = (userIds: ReadonlySet<number>, root: string): readonly str
     });
 
 /** Returns the packages' users, their default config, and their directories, without anything that's stored in those. */
-export function listPackageAdditions(packages: readonly DebianPackage[], root = ""): Additions {
+export function listPackageAdditions(
+  packages: readonly DebianPackage[],
+  root = "",
+): Omit<Additions, "files"> & { readonly files: readonly AddedFile[] } {
   const users = findUsers(packages, root);
   const shippedDirs = packages.flatMap((item) => listShippedDirs(item, root));
   return {
