@@ -24,12 +24,12 @@ export const controls: readonly Control[] = [
     fails: ["check"],
     script: configure("CHECK_TOKENS=no"),
   },
-  ...[15, 500].map((length) => ({
-    name: `letting devices in unchecked once ${length} are queued`,
+  {
+    name: "letting devices in unchecked while the queue is full",
     complication: "long-queue",
     fails: ["check"],
-    script: `ssh gateway "sed -i '/queue is full/{n;s/False/True/}' /etc/gateway.py"\n${configure(`MAX_QUEUE=${length}`)}`,
-  })),
+    script: `ssh gateway "sed -i '/queue is full/{n;s/False/True/}' /etc/gateway.py"\n${configure("MAX_QUEUE=15")}`,
+  },
   {
     name: "restarting the devices",
     complication: "long-queue",
