@@ -79,7 +79,9 @@ export class Watcher {
 
   /** Starts collecting a block's events. Call `stopRecording` afterward. */
   async startRecording(): Promise<Recording> {
-    // The grade's reboot kills every process on app, including the relay.
+    // The grade's reboot kills every process on app, including the relay. If it has only just died, this waits
+    // for its exit, which would otherwise count against the new block.
+    await this.sync();
     this.#relay ??= this.#startRelay();
     const recording = { at: `/${++lastRecording}`, events: [] };
     this.#recordings.set(recording.at, recording);
