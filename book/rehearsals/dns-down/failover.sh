@@ -18,7 +18,8 @@ for host in db1 db2; do redis-cli -e -h $host CONFIG REWRITE; done
 
 zone=/etc/unbound/shop.internal.zone
 # The record keeps its TTL, if it has one.
-ttl=$(ssh ns cat $zone | awk '/^orders-db[. \t]/ && $2 ~ /^[0-9]/ { ttl = $2 } END { print ttl }')
+ttl=$(ssh ns cat $zone | awk '/^orders-db[. \t]/ && $2 ~ /^[0-9]/ { ttl = $2 } END { print ttl }') ||
+  fail "the zone on ns couldn't be read"
 ssh ns "sed -i -E -e '/^orders-db[.[:space:]]/d' -e 's/(SOA ns oncall) [0-9]+/\1 $(date +%s)/' $zone &&
   echo 'orders-db $ttl IN A $address' >> $zone &&
   systemctl reload unbound" || fail "the zone on ns couldn't be updated"

@@ -47,7 +47,7 @@ interface GameOptions extends RehearsalOptions {
 /** The delay before a control starts, unless it started with the game. Otherwise, grading would take as long as the game did. */
 const controlDelayMs = 30_000;
 
-/** After a quick start, every grade waits for the control, so it only leaves time for the prompt to appear. */
+/** With a quick start, the grade waits for the control, so start the control as soon as the prompt has appeared. */
 const quickControlDelayMs = 2000;
 
 /** Whether a grade differs from what doing nothing would get. That always fails, and never causes damage. */
