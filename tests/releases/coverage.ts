@@ -33,6 +33,11 @@ export const exceptions: readonly Exception[] = [
     lacks: ["passing"],
     because: "A pass takes about a minute on real servers, so only the nightly tests run one.",
   },
+  {
+    commands: ["edition copy-incident"],
+    lacks: ["passing", "failing"],
+    because: "No release has it yet, so there's no result to compare with.",
+  },
 ];
 
 /** Lists the commands that lack a passing or a failing case, and the exceptions that aren't needed. */
